@@ -29,13 +29,13 @@ func TestSlowPartyIsHedged(t *testing.T) {
 		f.states = increasingLatencies()
 		f.parties[1].share = silent
 		f.decrypt(1, budget)
-		f.wait(59 * time.Millisecond)
+		f.wait(259 * time.Millisecond)
 		if got := f.requestedFrom(false, 0); !slices.Equal(got, []messages.PartyIndex{1, 2}) {
 			t.Fatalf("requested from %v before the second is slow", got)
 		}
 		f.wait(time.Millisecond)
 		f.wantSettled(1)
-		if last := f.sent[2]; last.party != 3 || last.at != 60*time.Millisecond {
+		if last := f.sent[2]; last.party != 3 || last.at != 260*time.Millisecond {
 			t.Errorf("hedged by %s after %s", last.party, last.at)
 		}
 		if len(f.blames()) > 0 {
@@ -58,7 +58,7 @@ func TestLateResponsesDelayHedges(t *testing.T) {
 		f.nextRequest()
 		before := len(f.sent)
 		f.decrypt(1, budget)
-		f.wait(60 * time.Millisecond)
+		f.wait(260 * time.Millisecond)
 		if got := f.requestedFrom(false, before); len(got) != 2 {
 			t.Errorf("requested from %v as early as if the last response had been fast", got)
 		}

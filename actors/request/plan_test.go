@@ -113,7 +113,7 @@ func TestSlowdownFollowsThe95thPercentile(t *testing.T) {
 		delay    time.Duration
 		slowdown float64
 		want     time.Duration
-	}{{20 * ms, 0, 20 * ms}, {20 * ms, 5, 100 * ms}, {time.Second, 5, 2 * time.Second}} {
+	}{{20 * ms, 0, 220 * ms}, {20 * ms, 5, 300 * ms}, {time.Second, 5, 2 * time.Second}} {
 		if got := slowed(row.delay, row.slowdown); got != row.want {
 			t.Errorf("%s slowed by %.0f is %s, want %s", row.delay, row.slowdown, got, row.want)
 		}

@@ -161,7 +161,7 @@ func updateFloat(shared *atomic.Uint64, next func(float64) float64) {
 
 func (r *Requests) failureRate() float64 { return math.Float64frombits(r.rate.Load()) }
 
-// slowed multiplies a hedge delay by this node's slowdown.
+// slowed is the function of this name, with this node's slowdown.
 func (r *Requests) slowed(delay time.Duration) time.Duration {
 	return slowed(delay, math.Float64frombits(r.slowdown.Load()))
 }
