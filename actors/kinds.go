@@ -9,6 +9,7 @@ import (
 // Kinds of virtual actors and of the leader's singletons.
 const (
 	KindRequest     = "request"   // id: RequestID.String()
+	KindTimeKey     = "time"      // id as of KindRequest; reached from its own node only
 	KindDispatch    = "dispatch"  // singleton of the leader, id ""
 	KindSubmitter   = "submitter" // singleton of the leader, id ""
 	KindUserDecrypt = "intake"    // one on every node, reached from that node only, id ""

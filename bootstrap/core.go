@@ -21,6 +21,7 @@ import (
 	"kmsgateway/actors/kms"
 	"kmsgateway/actors/relay"
 	"kmsgateway/actors/request"
+	"kmsgateway/actors/timekeys"
 	"kmsgateway/actors/userdecrypt"
 	"kmsgateway/bootstrap/config"
 	"kmsgateway/cluster"
@@ -38,7 +39,7 @@ import (
 type CoreConfig struct {
 	Node   string
 	Region messages.Region
-	Data   string // existing folder for ledger, ciphertexts and evidence
+	Data   string // existing folder for ledger, ciphertexts, time keys and evidence
 
 	Chain    messages.ChainID
 	Gateway  messages.Address
@@ -91,6 +92,7 @@ type Core struct {
 	watch         partyWatch
 	requests      *request.Requests
 	users         *userdecrypt.UserDecryption // nil without Permits
+	timeKeys      *timekeys.Keys
 	aggregator    *aggregator.Aggregator
 	aggregatorPID *actor.PID
 	joiner        *clusterJoiner
@@ -115,6 +117,7 @@ func StartCore(ctx context.Context, cfg CoreConfig) (*Core, error) {
 		{"ciphertexts", c.openStore, func(context.Context) error { return c.store.Close() }},
 		{"actor host", c.startHost, c.stopHost},
 		{"actors", c.createActors, nil},
+		{"time keys", c.openTimeKeys, func(context.Context) error { return c.timeKeys.Close() }},
 		{"membership", c.joiner.start, c.joiner.stop},
 		{"party watch", c.startWatch, c.watch.stop},
 		{"leader's services", c.services.start, c.services.stop},
@@ -150,7 +153,8 @@ func (c *Core) Ledger() *ledger.Ledger { return c.ledger }
 // Health returns the health of every component.
 func (c *Core) Health() []messages.Health {
 	components := []messages.Health{c.withTallies(c.ledger.Health()), c.store.Health(),
-		c.host.Health(), c.monitor.Health(c.cfg.Clock()), c.requests.Health(), c.aggregator.Health()}
+		c.host.Health(), c.monitor.Health(c.cfg.Clock()), c.requests.Health(), c.aggregator.Health(),
+		c.timeKeys.Health()}
 	if c.users != nil {
 		components = append(components, c.users.Health())
 	}
@@ -276,6 +280,19 @@ func (c *Core) createActors(context.Context) (err error) {
 		return err
 	}
 	return c.createUserDecryption()
+}
+
+// openTimeKeys lets the node make the keys of minutes.
+func (c *Core) openTimeKeys(context.Context) (err error) {
+	cfg := c.cfg
+	if err := c.host.Register(c.requests.TimeKeyKind()); err != nil {
+		return err
+	}
+	final := func(ctx context.Context) (uint64, error) { return cfg.Finality.Time(ctx, cfg.Source) }
+	c.timeKeys, err = timekeys.Open(timekeys.Config{Path: filepath.Join(cfg.Data, "times.db"),
+		Chain: cfg.Chain, Key: cfg.Keys.Key, FinalTime: final, Router: c.host, System: c.system,
+		Clock: cfg.Clock})
+	return err
 }
 
 // able returns how many parties can use their shares of a key: all, unless canaries say otherwise.

@@ -40,7 +40,7 @@ var levels = [][]string{
 	{"bootstrap/bundle", "bootstrap/doctor", "bootstrap/upgrade"},
 	{"bootstrap"},
 	{"bootstrap/recovery"},
-	{"bootstrap/auditlog", "bootstrap/chainclient"},
+	{"bootstrap/auditlog", "bootstrap/chainclient", "bootstrap/letters"},
 	{"bootstrap/api", "bootstrap/keys", "bootstrap/progress", "bootstrap/telemetry",
 		"bootstrap/upgrade/program"},
 	{"bootstrap/config", "bootstrap/console", "bootstrap/runbook"},

@@ -25,7 +25,7 @@ func (n *Node) startAPI(context.Context) (err error) {
 		Delay: n.delayOf, Every: n.cfg.Chain.Poll})
 	n.api, err = startAPI(api.Config{Listen: n.cfg.Node.HTTP, Users: n.core.users,
 		Keys: n.publicKeys, Audit: n.mirror, Owners: n.questions(),
-		Public:    n.public,
+		Public: n.public, Times: n.core.timeKeys,
 		Operators: n.operators(func() any { return n.Status() })}, n.telemetry, n.chain, n.Health)
 	return err
 }

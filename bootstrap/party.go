@@ -221,7 +221,8 @@ func (p *Party) deployment() (party.Deployment, error) {
 		return party.Deployment{}, err
 	}
 	served := party.Deployment{Chain: messages.ChainID(p.cfg.Chain.ID), Gateway: gateway,
-		Registry: registry, Source: p.chain, Follow: p.chain.Follow}
+		Registry: registry, Source: p.chain, Follow: p.chain.Follow,
+		TrustBlockTime: p.cfg.Party.TrustBlockTime}
 	if tally := p.chain.Tally(); tally != (messages.Address{}) {
 		served.Tallies = p.chain.TallyContract(tally)
 	}

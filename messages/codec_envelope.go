@@ -116,6 +116,8 @@ func messageToWire(message any, into *wire.Envelope) {
 		into.Message = &wire.Envelope_SignReadShares{SignReadShares: SignReadSharesToWire(m)}
 	case DecryptSum:
 		into.Message = &wire.Envelope_DecryptSum{DecryptSum: DecryptSumToWire(m)}
+	case SignTime:
+		into.Message = &wire.Envelope_SignTime{SignTime: SignTimeToWire(m)}
 	case Collect:
 		into.Message = &wire.Envelope_Collect{Collect: collectToWire(m)}
 	case CollectRead:
@@ -138,6 +140,8 @@ func signedIntoEnvelope(s Signed, into *wire.Envelope) {
 		into.Message = &wire.Envelope_UserSharesSigned{UserSharesSigned: signedToWire(&s)}
 	case ShareOfSum:
 		into.Message = &wire.Envelope_SumDecrypted{SumDecrypted: subjectSignedToWire(&s)}
+	case ShareOfTime:
+		into.Message = &wire.Envelope_TimeSigned{TimeSigned: signedToWire(&s)}
 	}
 }
 
@@ -200,6 +204,10 @@ func messageFromWire(p *decoder, w *wire.Envelope) any {
 	case *wire.Envelope_SumDecrypted:
 		return *signed(p.in("sum_decrypted", inner.SumDecrypted != nil), ShareOfSum,
 			inner.SumDecrypted)
+	case *wire.Envelope_SignTime:
+		return signTime(p.in("sign_time", inner.SignTime != nil), inner.SignTime)
+	case *wire.Envelope_TimeSigned:
+		return *signed(p.in("time_signed", inner.TimeSigned != nil), ShareOfTime, inner.TimeSigned)
 	case *wire.Envelope_Collect:
 		return collect(p.in("collect", inner.Collect != nil), inner.Collect)
 	case *wire.Envelope_CollectRead:

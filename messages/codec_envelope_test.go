@@ -20,7 +20,7 @@ func envelopeMessages() map[string]func(*rapid.T) any {
 		"DecryptDeferred": func(t *rapid.T) any { return drawDeferred(t) },
 		"SignShare":       func(t *rapid.T) any { return drawSignShare(t) },
 		"Signed": func(t *rapid.T) any {
-			return drawSigned(messages.ShareKind(rapid.IntRange(1, 4).Draw(t, "kind")))(t)
+			return drawSigned(messages.ShareKind(rapid.IntRange(1, 5).Draw(t, "kind")))(t)
 		},
 		"ShareRefused":   func(t *rapid.T) any { return *drawRefused(t) },
 		"SignOutcomes":   func(t *rapid.T) any { return drawSignOutcomes(t) },
@@ -28,6 +28,7 @@ func envelopeMessages() map[string]func(*rapid.T) any {
 		"DecryptUser":    func(t *rapid.T) any { return drawDecryptUser(t) },
 		"SignUserShares": func(t *rapid.T) any { return drawSignUserShares(t) },
 		"SignReadShares": func(t *rapid.T) any { return drawSignReadShares(t) },
+		"SignTime":       func(t *rapid.T) any { return drawSignTime(t) },
 		"Collect":        func(t *rapid.T) any { return drawCollect(t) },
 		"CollectRead":    func(t *rapid.T) any { return drawCollectRead(t) },
 		"UserAnswer":     func(t *rapid.T) any { return drawUserAnswer(t) },

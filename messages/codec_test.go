@@ -155,6 +155,7 @@ func codecs() []codec {
 		codecOf("sign_read_shares", drawSignReadShares, messages.SignReadSharesToWire,
 			messages.SignReadSharesFromWire),
 		codecOf("decrypt_sum", drawDecryptSum, messages.DecryptSumToWire, messages.DecryptSumFromWire),
+		codecOf("sign_time", drawSignTime, messages.SignTimeToWire, messages.SignTimeFromWire),
 		codecOf("sign_canary", drawSignCanary, messages.SignCanaryToWire, messages.SignCanaryFromWire),
 		codecOf("canary_answer", drawCanaryAnswer, messages.CanaryAnswerToWire,
 			messages.CanaryAnswerFromWire),

@@ -34,6 +34,10 @@
 //	SignReadShares      command  request            kms proxy, party
 //	UserAnswer          fact     request            userdecrypt
 //
+//	MakeTimeKey         command  timekeys           request (actor of that key on the same node)
+//	SignTime            command  request            kms proxy, party
+//	CombineTime         command  request            aggregator of the same node
+//
 // Entries (entry.go) are the commands of the replicated ledger, the only durable state. Messages
 // may be lost or duplicated. Fact (fact.go) is what components publish for logs, metrics, traces,
 // the audit log and the invariants of the simulations. Reason (reason.go) explains each error code

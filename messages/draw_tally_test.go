@@ -17,3 +17,12 @@ func drawDecryptSum(t *rapid.T) messages.DecryptSum {
 	s.Request = drawTally(t)
 	return s
 }
+
+func drawSignTime(t *rapid.T) messages.SignTime {
+	s := messages.SignTime{Ask: drawAsk(t)}
+	s.TimeKey = messages.TimeKey{Key: s.Key,
+		Chain: rapid.SampledFrom([]messages.ChainID{0, s.Request.Chain}).Draw(t, "chain"),
+		Time:  60 * rapid.Uint64Range(messages.FirstTime/60, 1<<31).Draw(t, "minute")}
+	s.Request = s.TimeKey.Request(s.Request.Chain)
+	return s
+}

@@ -25,6 +25,7 @@ const (
 	ComponentMembership  Component = "members" // cluster membership
 	ComponentTrust       Component = "trust"   // join, certificate renewal and revocation
 	ComponentUserDecrypt Component = "intake"  // permits of users
+	ComponentTimeKeys    Component = "times"   // keys of minutes
 	ComponentCustody     Component = "custody" // secrets that a process opens at its start
 )
 
@@ -57,6 +58,7 @@ const (
 	FactSettlementSent   FactName = "settlement_sent"   // submitter: Digest is the tx hash
 	FactSettlementFailed FactName = "settlement_failed" // submitter: Code, Detail
 	FactKeysSealed       FactName = "keys_sealed"       // aggregator: for a user; Count keys, Took
+	FactTimeKeyMade      FactName = "time_key_made"     // aggregator: Detail names it; Took
 	FactPermitRejected   FactName = "permit_rejected"   // request: by the parties; Code, Detail
 	FactRequestClosed    FactName = "request_closed"    // ledger: Detail is the outcome, Code why
 	FactCallbackFailed   FactName = "callback_failed"   // ledger, submitter: Detail says when
@@ -66,6 +68,7 @@ const (
 	FactOutcomeSigned    FactName = "outcome_signed"    // party: Party, Digest
 	FactSumDecrypted     FactName = "sum_decrypted"     // party: Party, Digest of the sum, Block final
 	FactSumChanged       FactName = "sum_changed"       // party: as sum_decrypted; another one before
+	FactTimeSigned       FactName = "time_signed"       // party: Party, Block final
 	FactAnswersOmitted   FactName = "answers_omitted"   // party: Count results without their own fact
 	FactActorActivated   FactName = "actor_activated"   // place: Detail names the actor
 	FactActorFailed      FactName = "actor_failed"      // place: Detail

@@ -149,7 +149,7 @@ type CombineAttestation struct {
 	Shares         [][96]byte
 }
 
-// Attested contains the quorum's signature, verified under the attestation key.
+// Attested contains the quorum's signature, verified: an attestation, or a time key.
 type Attested struct {
 	Request   RequestID
 	Signature [48]byte

@@ -14,8 +14,8 @@ type Ask struct {
 // Asked returns what the request says, without its type.
 func (a Ask) Asked() Ask { return a }
 
-// PartyRequest is a request to a party: SignShare, SignOutcomes, SignUserShares, SignReadShares or
-// DecryptSum.
+// PartyRequest is a request to a party: SignShare, SignOutcomes, SignUserShares, SignReadShares,
+// DecryptSum or SignTime.
 type PartyRequest interface {
 	Asked() Ask
 	// With returns the request with another Ask.

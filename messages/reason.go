@@ -43,6 +43,7 @@ const (
 	CodeEquivocation      Code = "EQUIVOCATION"
 	CodeOutcomeMismatch   Code = "OUTCOME_MISMATCH"
 	CodeEventNotFinal     Code = "EVENT_NOT_FINAL"
+	CodeTooEarly          Code = "TOO_EARLY"
 	CodeChainUnavailable  Code = "CHAIN_UNAVAILABLE"
 	CodeChainInconsistent Code = "CHAIN_INCONSISTENT"
 	CodeChainRestarted    Code = "CHAIN_RESTARTED"
@@ -153,6 +154,10 @@ func decisions() []Reason {
 		{CodeEventNotFinal, Transient, "the event is not final yet",
 			"The party's own chain endpoints do not show the event as final yet.",
 			"None; it is retried."},
+		{CodeTooEarly, Transient, "the time has not come",
+			"The key of a time is released when a final block of the chain has reached it, and the " +
+				"clocks of the parties' machines too.",
+			"Ask again then. Ethereum needs 13 to 19 minutes to make a block final."},
 	}
 }
 

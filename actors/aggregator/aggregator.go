@@ -66,8 +66,8 @@ func (a *Aggregator) Health() messages.Health {
 
 // aggregatorActor is the mailbox of an Aggregator.
 //
-// Handles: Combine, CombineAttestation, CombineUser, CombineSum, Closed and the results of its
-// workers.
+// Handles: Combine, CombineAttestation, CombineTime, CombineUser, CombineSum, Closed and the
+// results of its workers.
 // Sends: Opened, Blamed, Attested, UserCombined, SumCombined or a *messages.GatewayError to the
 // sender.
 // On restart: queued requests get no reply; their actors send them again.
@@ -91,7 +91,7 @@ type queue struct {
 // job is a request with its sender. One of the first four fields is set.
 type job struct {
 	combine    *messages.Combine
-	attest     *messages.CombineAttestation
+	signature  *signature
 	user       *messages.CombineUser
 	sum        *messages.CombineSum
 	opened     messages.Opened // of combine: the result so far
@@ -110,7 +110,7 @@ func (j *job) request() messages.RequestID {
 	case j.sum != nil:
 		return j.sum.Request
 	default:
-		return j.attest.Request
+		return j.signature.request
 	}
 }
 
@@ -130,7 +130,9 @@ func (a *aggregatorActor) Receive(ctx actor.Context) {
 	case messages.Combine:
 		a.onCombine(ctx, msg)
 	case messages.CombineAttestation:
-		a.enqueue(ctx, a.queue.verifications, &job{attest: &msg})
+		a.enqueue(ctx, a.queue.verifications, &job{signature: attestation(msg, a.aggregator.cfg.Gateway)})
+	case messages.CombineTime:
+		a.enqueue(ctx, a.queue.verifications, &job{signature: timeKey(msg)})
 	case messages.CombineUser:
 		a.enqueue(ctx, a.queue.combines, &job{user: &msg})
 	case messages.CombineSum:
@@ -210,8 +212,9 @@ func (a *aggregatorActor) onResult(ctx actor.Context, done jobResult) {
 		a.cache.put(reply, done.combine.Prove)
 		fact.Name, fact.Count = messages.FactRequestOpened, len(reply.Outcomes)
 	case messages.Attested:
-		fact.Name, fact.Count = messages.FactOutcomeAttested, len(done.attest.Parties)
-		fact.Digest = done.attest.OutcomesDigest
+		about := done.signature.fact
+		fact.Name, fact.Digest, fact.Detail = about.Name, about.Digest, about.Detail
+		fact.Count = len(done.signature.parties)
 	case messages.UserCombined:
 		reply.Took = took
 		done.reply = reply

@@ -3,7 +3,7 @@
 // and serves the requests of that node.
 //
 //	request --Combine--> aggregator --Opened | Blamed--> request
-//	        --CombineAttestation--> aggregator --Attested | Blamed--> request
+//	        --CombineAttestation | CombineTime--> aggregator --Attested | Blamed--> request
 //	        --CombineUser--> aggregator --UserCombined | Blamed--> request
 //	        --CombineSum--> aggregator --SumCombined | Blamed--> request
 //
@@ -14,6 +14,7 @@
 //	worker.go      the goroutines that compute
 //	decrypt.go     pure: combine and decrypt, without verification
 //	verify.go      pure: verify combined keys and attestations in batches, find invalid shares
+//	signature.go   pure: what attestations and time keys are signatures on
 //	user.go        encrypted keys for users
 //	sum.go         totals of secret votes
 //	cache.go       results of open requests

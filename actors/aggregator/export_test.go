@@ -43,7 +43,7 @@ func FindTotals(size int, sums ...messages.CombineSum) (found []uint64, err erro
 func (r *Aggregator) Attest(msgs []messages.CombineAttestation) (failed int) {
 	batch := make([]*job, len(msgs))
 	for i := range msgs {
-		batch[i] = &job{attest: &msgs[i]}
+		batch[i] = &job{signature: attestation(msgs[i], r.cfg.Gateway)}
 	}
 	for _, msg := range r.combiner.verifyBatch(batch) {
 		if _, ok := msg.(messages.Attested); !ok {

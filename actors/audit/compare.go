@@ -22,6 +22,7 @@ type Receipt struct {
 type Comparison struct {
 	// released has the first public release of each request by each party.
 	released map[messages.RequestID]map[messages.PartyIndex]leafPlace
+	times    []timeLeaf
 	receipts []Receipt
 	omitted  map[omission]uint64 // how many public releases a party says it could not log
 }
@@ -65,6 +66,10 @@ func (c *Comparison) Add(party messages.PartyIndex, log string, number uint64, e
 	}
 	statement, err := parseStatement(l.body)
 	if err != nil {
+		return
+	}
+	if statement.TimeKey != (messages.TimeKey{}) { // the chain has no request for it
+		c.times = append(c.times, timeLeaf{party, leafPlace{log, number}, statement})
 		return
 	}
 	if c.released[statement.Request] == nil {

@@ -32,6 +32,10 @@ type Release struct {
 	// was full.
 	Unlogged uint64 `json:"unlogged,omitempty"`
 
+	// TimeKey is the key of which a share is released, if it is one of a time. Its only input then has
+	// the digest of the request as handle and identity.
+	TimeKey messages.TimeKey `json:"timeKey,omitzero"`
+
 	// Permit is the signed permit of a user, encoded as wire.AdmitUser. It is empty if the shares are
 	// public. That of a read is followed by a wire.LoggedPermit, see SetRead.
 	Permit []byte `json:"permit,omitempty"`
@@ -150,6 +154,12 @@ func (r *Release) Encode() []byte {
 	b = strconv.AppendInt(append(b, `,"time":`...), r.Time, 10)
 	b = strconv.AppendBool(append(b, `,"partial":`...), r.Partial)
 	number(`,"unlogged":`, r.Unlogged)
+	if r.TimeKey != (messages.TimeKey{}) {
+		number(`,"timeKey":{"chain":`, uint64(r.TimeKey.Chain))
+		text(`,"key":"`, r.TimeKey.Key[:])
+		number(`","time":`, r.TimeKey.Time)
+		b = append(b, '}')
+	}
 	binary(`,"permit":"`, r.Permit)
 	return append(b, '}')
 }

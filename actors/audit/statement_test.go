@@ -17,7 +17,8 @@ func TestEntriesAreJSON(t *testing.T) {
 	for _, r := range []Release{{}, {Request: requestID(6), Subject: messages.Hash{7},
 		Key: messages.KeyID{8}, Inputs: []Input{one, other},
 		Block: messages.BlockRef{Number: 9, Hash: messages.Hash{10}}, Final: 11, Time: now,
-		Partial: true, Unlogged: 12, Permit: []byte{13}}} {
+		Partial: true, Unlogged: 12, Permit: []byte{13},
+		TimeKey: messages.TimeKey{Chain: 14, Key: messages.KeyID{15}, Time: 16}}} {
 		if got, want := r.Encode(), must(json.Marshal(r))(t); !bytes.Equal(got, want) {
 			t.Errorf("the entry is\n%s, want\n%s", got, want)
 		}

@@ -1,6 +1,7 @@
 package chain
 
 import (
+	"context"
 	"fmt"
 	"time"
 
@@ -45,6 +46,16 @@ func (f Finality) Height(tip Tip) messages.Height {
 	default:
 		return 0
 	}
+}
+
+// Time reads the time of the highest final block, in Unix seconds. Errors are those of the source.
+func (f Finality) Time(ctx context.Context, source Source) (uint64, error) {
+	tip, err := source.Tip(ctx)
+	if err != nil {
+		return 0, err
+	}
+	head, err := source.Head(ctx, f.Height(tip))
+	return head.Time, err
 }
 
 const (

@@ -272,6 +272,12 @@ func (c *Client) Head(ctx context.Context, at messages.Height) (chain.Head, erro
 	return headOf(head), nil
 }
 
+// BlockTime reads the time of the canonical block at a height, in Unix seconds, as Head does.
+func (c *Client) BlockTime(ctx context.Context, at messages.Height) (uint64, error) {
+	head, err := c.Head(ctx, at)
+	return head.Time, err
+}
+
 // BlockAt returns the canonical block at a height, on which a quorum agrees. It reads nothing if
 // the last final block proves it. The error is CHAIN_UNAVAILABLE above the latest block.
 func (c *Client) BlockAt(ctx context.Context, at messages.Height) (messages.BlockRef, error) {

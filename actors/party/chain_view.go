@@ -84,8 +84,7 @@ type (
 // missingForApp returns the next read that the decision on an app's request needs, or nil. A block
 // counts as not final only after a read of the final block that began after the request arrived. A
 // repeated request also needs the current policy, but needs its event only for the block time, or
-// if there are denials, which may name the requesting app. The policy must be at least as new as
-// the heads at the request's arrival; waiting for the newest one might never end on a fast chain.
+// if there are denials, which may name the requesting app.
 func (s *chainView) missingForApp(t *task, now time.Time, needsTime bool) *read {
 	notFinal := t.final(s.final) != nil
 	if !t.hasTip && (notFinal || now.Sub(s.tipAt) > maxAge) {
@@ -94,16 +93,25 @@ func (s *chainView) missingForApp(t *task, now time.Time, needsTime bool) *read 
 	if notFinal {
 		return nil
 	}
+	if next := s.missingPolicies(t); next != nil {
+		return next
+	}
+	if t.decided != nil && !s.policies.denies() && !needsTime {
+		return nil
+	}
+	return s.missingBlock(t)
+}
+
+// missingPolicies returns the read of the policies, or nil if they are at least as new as the heads
+// at the request's arrival. Waiting for the newest ones might never end on a fast chain.
+func (s *chainView) missingPolicies(t *task) *read {
 	if t.heads == 0 {
 		t.heads = s.version
 	}
 	if s.policies.version < t.heads {
 		return &read{id: rules{s.heads}, do: s.readPolicies()}
 	}
-	if t.decided != nil && !s.policies.denies() && !needsTime {
-		return nil
-	}
-	return s.missingBlock(t)
+	return nil
 }
 
 // missingBlock returns the read that proves a request's event, or nil if it is proven.

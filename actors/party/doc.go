@@ -12,7 +12,7 @@
 //	core.go        decides every request: takes an event, returns the work that follows
 //	mailbox.go     the actor that does this work and never blocks
 //	kind.go        what differs between the kinds of requests, which have a file each:
-//	               decryption.go, attestation.go, read.go, sum.go
+//	               decryption.go, attestation.go, read.go, sum.go, time_key.go
 //	task.go        a request in progress, cached releases
 //	pools.go       workers for each node
 //	chain_view.go  what the party has read of a chain, and which requests wait for a read
@@ -67,6 +67,9 @@
 // from the state root of its own final block, and decrypts one sum of each tally in its life. The
 // journal has it before the share exists, so the log of releases has no entry about it. The deny
 // list and the pause are about ciphertexts of the gateway contract and do not concern tallies.
+//
+// The share of a time key leaves when two clocks have reached its time: that of the party's final
+// block, and that of its machine. It is logged like every release to everybody.
 //
 // With the journal, a repeated request needs no read of the chain and gets no second entry, and a
 // second, different attestation of the same request is refused even after a crash.

@@ -61,6 +61,7 @@ func refusals() map[messages.Code]refusal {
 		messages.CodeInWork:          {transient, nil}, // TestPartyReturnsABatchBeforeItsSlowestRequest
 		messages.CodeShuttingDown:    {transient, nil}, // TestPartyStopsWhileTheChainHangs
 		messages.CodeStandby:         {transient, nil}, // TestStandbySignsSharesButNoOutcomes
+		messages.CodeTooEarly:        {transient, nil}, // TestTimeKeyNeedsBothClocks
 
 		// Only for permits of users: TestPartyRefusesInvalidPermits.
 		messages.CodeACLDenied:         {permanent, nil},

@@ -7,7 +7,7 @@ import (
 )
 
 // askedKind is what differs between the kinds of requests. Each has a file: decryption.go,
-// attestation.go, read.go, session.go and sum.go. The next kind is one more.
+// attestation.go, read.go, session.go, sum.go and time_key.go. The next kind is one more.
 type askedKind interface {
 	// key returns the key in the epoch that the node asks for.
 	key(s *settings, q signRequest) (*messages.ServedKey, error)

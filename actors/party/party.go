@@ -30,7 +30,7 @@ const (
 	// signing.
 	defaultTimeout = 10 * time.Second
 	// DefaultCalls is the number of calls served at once, each with at most MaxBatch requests. A node
-	// makes at most 73, so two nodes have enough beside one that floods the party.
+	// makes at most 81, so two nodes have enough beside one that floods the party.
 	DefaultCalls = 512
 	// stopTimeout is the time that Close waits for workers after it has cancelled them. The journal
 	// refuses later writes.
@@ -56,6 +56,9 @@ type Deployment struct {
 	Registry messages.Address // where the keys of this gateway are registered
 	Source   Chain            // the party's own view of this chain
 	Tallies  Tallies          // the contract for secret sums; nil if the party decrypts none
+	// TrustBlockTime releases time keys by the chain's time alone, also before the machine's clock has
+	// reached it. It is for development chains, whose time jumps.
+	TrustBlockTime bool
 	// Follow calls wake at each new block, until stop is called. It may be nil.
 	Follow func(wake func()) (stop func())
 }
@@ -133,6 +136,7 @@ type settings struct {
 	rateLimit   RateLimit
 	polls       *callLimiter
 	sums        *callLimiter
+	times       *callLimiter
 	nextEntry   func() (dkg.Entry, bool)
 	standby     bool
 	draining    atomic.Bool // set by Drain
@@ -235,7 +239,7 @@ func settingsOf(config Config) (*settings, error) {
 		timeout: orDefault(config.Timeout, defaultTimeout),
 		workers: orDefault(config.Workers, runtime.GOMAXPROCS(0)),
 		health:  &healthState{}, polls: newCallLimiter(pollRate), sums: newCallLimiter(sumRate),
-		public: newPublicLog(filepath.Dir(config.Journal)),
+		times: newCallLimiter(timeRate), public: newPublicLog(filepath.Dir(config.Journal)),
 
 		deployments: make(map[messages.ChainID]Deployment, len(config.Deployments)),
 		wallets:     map[messages.ChainID]*actors.Wallets{},

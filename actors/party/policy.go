@@ -38,14 +38,22 @@ func (q signRequest) final(final messages.BlockRef) error {
 	return nil
 }
 
+// checkPause refuses a request while governance has paused all releases.
+func (q signRequest) checkPause(rules policies) error {
+	if at, paused := rules.paused(); paused {
+		return &messages.GatewayError{Code: messages.CodePaused, Op: "check policy",
+			Request: q.Request, Detail: fmt.Sprintf("as of block %d", at.Number)}
+	}
+	return nil
+}
+
 // checkPolicy applies what governance forbids at the party's own heads. While paused, nothing is
 // signed. A handle gets no share if the handle, the app that registered it, or the requesting app
 // is denied. It returns for each input whether the newest block denies it, which may not be final.
 func (t *task) checkPolicy(view *chainView) (newest []bool, err error) {
 	rules := view.policies
-	if at, paused := rules.paused(); paused {
-		return nil, &messages.GatewayError{Code: messages.CodePaused, Op: "check policy",
-			Request: t.Request, Detail: fmt.Sprintf("as of block %d", at.Number)}
+	if err := t.checkPause(rules); err != nil {
+		return nil, err
 	}
 	t.denied, newest = make([]bool, len(t.Inputs)), make([]bool, len(t.Inputs))
 	if !rules.denies() {

@@ -153,6 +153,26 @@ func (s *server) DecryptSum(
 	return messages.SubjectAnswersToWire(s.submit(ctx, node, newSumTask(s.settings, request))...), nil
 }
 
+// SignTime handles one request.
+func (s *server) SignTime(
+	ctx context.Context, call *wire.SignTimeRequest,
+) (reply *wire.Answers, err error) {
+	node, release, err := s.enter(ctx)
+	if err != nil {
+		return nil, err
+	}
+	defer release(&err)
+	request, err := messages.SignTimeFromWire(call.GetRequest())
+	if err != nil {
+		return nil, status.Error(codes.InvalidArgument, err.Error())
+	}
+	if !s.times.charge(node, s.clock()) {
+		return messages.AnswersToWire(messages.Answer{
+			Refused: s.refusal(request.Request, rateLimited(node, timeRate))}), nil
+	}
+	return messages.AnswersToWire(s.submit(ctx, node, newTimeTask(s.settings, request))...), nil
+}
+
 // Describe returns the party's identity, its keys, and the final height of its first chain.
 func (s *server) Describe(
 	ctx context.Context, _ *wire.DescribeRequest,

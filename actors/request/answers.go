@@ -194,7 +194,7 @@ func (r *request) blame(round *round, s messages.Signed, detail string, provable
 // evidenceOf returns an answer in the form in which others can verify it.
 func (r *request) evidenceOf(round *round, s messages.Signed) evidence.Evidence {
 	about := actors.About{Gateway: r.requests.cfg.Gateway, App: r.requested.App,
-		Inputs: hints(r.inputs), To: r.permit.TransportKey}
+		Inputs: hints(r.inputs), To: r.permit.TransportKey, TimeKey: r.timeKey}
 	return evidence.Evidence{Identity: s.Identity, Signature: s.Signature, Sum: round.sum,
 		Answer: actors.AnswerOf(s, round.answers.in(s.Epoch).key, about)}
 }

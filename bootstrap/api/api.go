@@ -35,6 +35,7 @@ type Config struct {
 	Keys      func() messages.PublicKeys // served with users
 	Owners    owners                     // served with users
 	Public    publicRequests             // served with users
+	Times     timeKeys                   // served with users
 	Audit     auditLogs                  // nil if the process has no copies of audit logs, as a party
 }
 
@@ -139,7 +140,8 @@ func handler(config Config, operators net.Addr, stopping context.Context) http.H
 	var public []route
 	if config.Users != nil {
 		public = (&userAPI{users: config.Users, keys: config.Keys, domain: sync.OnceValue(config.Keys),
-			owners: config.Owners, public: config.Public, stopping: stopping}).routes()
+			owners: config.Owners, public: config.Public, times: config.Times,
+			stopping: stopping}).routes()
 	}
 	if config.Audit != nil {
 		public = append(public, (&auditAPI{config.Audit}).routes()...)

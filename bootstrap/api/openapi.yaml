@@ -157,6 +157,47 @@ paths:
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Keys"}
+  /v1/times/{chain}/{seconds}:
+    get:
+      operationId: getTimeKey
+      summary: The key of a minute, which opens all that was encrypted until then
+      description: |
+        The key is the parties' signature on the time as uint256, under the key that is derived for the context
+        `kmsgateway/time/v1` and the zero address on `chain`. They release it when a final block has reached the time, and their own
+        clocks too. The node has verified it. Verify it again: `decryptAfter` of the npm package `kmsgateway` does.
+      parameters:
+        - name: chain
+          in: path
+          required: true
+          schema: {type: integer, example: 0}
+          description: 0 for letters, or the id of the gateway's chain.
+        - name: seconds
+          in: path
+          required: true
+          schema: {type: integer, minimum: 1767225600, multipleOf: 60, example: 2208988800}
+          description: Unix seconds of a whole minute, in 2026 or later.
+        - name: key
+          in: query
+          required: true
+          schema: {type: string}
+          description: Name or `keyId` of the master key.
+      responses:
+        "200":
+          description: The key. It never changes, so caches may keep it for ever.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/TimeKey"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "404":
+          description: TOO_EARLY before the time, with `Retry-After`; or UNKNOWN_KEY. Caches must not keep it.
+          headers:
+            Retry-After: {schema: {type: integer}, description: seconds}
+          content:
+            application/problem+json:
+              schema: {$ref: "#/components/schemas/Problem"}
+        "429": {$ref: "#/components/responses/Later"}
+        "503": {$ref: "#/components/responses/Later"}
+        "504": {$ref: "#/components/responses/Later"}
   /v1/audit/who:
     post:
       operationId: askWho
@@ -400,6 +441,11 @@ components:
         parties: {type: integer}
         masterPublicKey: {$ref: "#/components/schemas/Bytes", description: "96 bytes, a compressed G2 point"}
         reads: {type: boolean, description: "whether enough parties answer `/v1/read`; missing from older nodes, which do not"}
+    TimeKey:
+      type: object
+      required: [signature]
+      properties:
+        signature: {$ref: "#/components/schemas/Bytes", description: "48 bytes, a compressed G1 point"}
     Question:
       type: object
       additionalProperties: false
@@ -488,6 +534,7 @@ components:
         - EQUIVOCATION
         - OUTCOME_MISMATCH
         - EVENT_NOT_FINAL
+        - TOO_EARLY
         - CHAIN_UNAVAILABLE
         - CHAIN_INCONSISTENT
         - CHAIN_RESTARTED

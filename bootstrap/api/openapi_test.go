@@ -134,6 +134,7 @@ func TestOpenAPIHasEveryField(t *testing.T) {
 		"AuditLog": mirror.AuditLog{}, "Question": mirror.Question{}, "Answers": mirror.SealedAnswers{},
 		"Progress": progress.Progress{}, "Callback": admin.Callback{}, "Secret": messages.InputHint{},
 		"Answer": mirror.Answer{}, "Read": readCall{}, "ReadPermit": readPermit{}, "ReadAnswer": readAnswer{},
+		"TimeKey": TimeKey{},
 	} {
 		documented := d.Components.Schemas[name]
 		served := map[string]string{}

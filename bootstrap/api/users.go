@@ -46,6 +46,7 @@ type userAPI struct {
 	domain   func() messages.PublicKeys // the same, read once: chain and gateway never change
 	owners   owners
 	public   publicRequests
+	times    timeKeys
 	stopping context.Context // ends when the server begins to stop
 }
 
@@ -58,6 +59,7 @@ func (a *userAPI) routes() []route {
 		{"GET", "/v1/requests/{id}", a.await},
 		{"GET", "/v1/requests", a.progress},
 		{"POST", "/v1/read", a.readSecrets},
+		{"GET", "/v1/times/{chain}/{seconds}", a.timeKey},
 		{"POST", "/v1/audit/who", a.who},
 		{"GET", "/v1/keys", func(w http.ResponseWriter, _ *http.Request) {
 			reply(w, http.StatusOK, a.keys())

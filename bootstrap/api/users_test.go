@@ -104,7 +104,7 @@ func serve(t *testing.T) *testServer {
 	var err error
 	s.Server, err = Start(Config{Listen: "127.0.0.1:0", Operators: operators(func() any { return "" }),
 		Health: func() []messages.Health { return nil },
-		Users:  s.users, Public: s.public, Keys: keysOf(
+		Users:  s.users, Public: s.public, Times: fakeTimes{}, Keys: keysOf(
 			messages.PublicKey{ID: messages.KeyID{1}, Epoch: 1, Threshold: 2, Parties: 3, Master: messages.Hex{9}})})
 	if err != nil {
 		t.Fatal(err)

@@ -139,6 +139,8 @@ type partyOwnSection struct {
 	AdminNames   []string `koanf:"admin_names" validate:"dive,hostname_rfc1123"`
 	AllowBlinded bool     `koanf:"allow_blinded"` // sign without the constant-time library
 	Standby      bool     `koanf:"standby"`       // sign shares, attest no outcomes
+	// TrustBlockTime releases time keys by the chain's time alone; for development chains.
+	TrustBlockTime bool `koanf:"trust_block_time"`
 	// Rate and Burst limit new requests of one node, and of one app: a second, and at once.
 	Rate  int `koanf:"rate" validate:"min=1"`
 	Burst int `koanf:"burst" validate:"min=1"`
@@ -275,6 +277,10 @@ func (c PartyConfig) Validate() error {
 	if err := checkAdvertised("party.advertise", c.Party.Advertise); err != nil {
 		return err
 	}
+	if c.Party.TrustBlockTime && !IsDevChain(c.Chain.ID) {
+		return messages.BadConfig("party.trust_block_time", fmt.Sprintf("is for development chains "+
+			"only: the producer of the blocks of chain %d could open every letter", c.Chain.ID))
+	}
 	for at, folder := range c.Custody.Copies {
 		if filepath.Clean(folder) == filepath.Clean(c.Custody.Folder) {
 			return messages.BadConfig(fmt.Sprintf("custody.copies[%d]", at), "is custody.folder")
@@ -302,6 +308,10 @@ func (c ChainSection) validateRelations() error {
 	}
 	return nil
 }
+
+// IsDevChain reports whether a chain id is that of a development chain: the default of geth, or of
+// anvil and Hardhat.
+func IsDevChain(chain uint64) bool { return chain == 1337 || chain == 31337 }
 
 // ReportedHashes reports whether block hashes do not follow from the headers. A block is then what
 // a majority of independent endpoints reports.

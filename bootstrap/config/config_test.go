@@ -2,6 +2,7 @@ package config
 
 import (
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -112,6 +113,20 @@ func TestPasswordWithoutEscapesIsRefused(t *testing.T) {
 					t.Errorf("%s: a part of the password is shown: %s", redis, shown)
 				}
 			}
+		}
+	}
+}
+
+func TestOnlyDevelopmentChainsAreTheOnlyClock(t *testing.T) {
+	cfg, err := LoadParty("party.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	cfg.Party.TrustBlockTime = true
+	for chain, refused := range map[uint64]bool{1: true, 8453: true, 1337: false, 31337: false} {
+		cfg.Chain.ID = chain
+		if err := cfg.Validate(); strings.Contains(fmt.Sprint(err), "party.trust_block_time") != refused {
+			t.Errorf("chain %d: %v", chain, err)
 		}
 	}
 }

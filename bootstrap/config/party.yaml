@@ -13,6 +13,8 @@ party:
                               # and the port of http plus 100, up to 10100
   admin_names: []             # further host names by which browsers may open the console; default none
   allow_blinded: false        # sign without the constant-time library; default false
+  trust_block_time: false     # release time keys by the chain's time alone; refused on all but
+                              # development chains, whose time jumps
   standby: false              # sign shares but attest no outcomes; exactly one address of a
                               # party attests; default false
   rate: 4000                  # new requests a second from one node, and from one app; repeats are

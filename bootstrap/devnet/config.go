@@ -65,6 +65,7 @@ func (d Deployment) Party(index int, region, listen, http string) config.PartyCo
 	own := &cfg.Party
 	own.Index, own.Region, own.Data = uint16(index), region, d.path(name)
 	own.Listen, own.HTTP, own.AllowBlinded = listen, http, !bls.ConstantTime
+	own.TrustBlockTime = true // dApp authors move the chain's time
 	cfg.Custody = keys.Custody(d.path(keysFolder), index)
 	cfg.Chain = d.chain()
 	cfg.Keys = d.dealtKeys()

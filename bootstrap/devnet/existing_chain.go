@@ -13,7 +13,7 @@ import (
 	"github.com/ethereum/go-ethereum/params"
 	"github.com/ethereum/go-ethereum/rpc"
 
-	"kmsgateway/bootstrap/keys"
+	"kmsgateway/bootstrap/config"
 	"kmsgateway/messages"
 )
 
@@ -32,7 +32,7 @@ func (n *Network) joinChain(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("--rpc %s: no chain responds: %w", n.Plan.RPC, err)
 	}
-	if !chain.IsUint64() || !keys.IsDevChain(chain.Uint64()) {
+	if !chain.IsUint64() || !config.IsDevChain(chain.Uint64()) {
 		return messages.MalformedField("--rpc", fmt.Sprintf("it serves chain %s; the dealt key of this "+
 			"network is for development chains only, with id 1337 or 31337", chain))
 	}

@@ -140,7 +140,7 @@ func (t *target) callEndpoint(ctx context.Context, endpoint config.EndpointSecti
 }
 
 // dev reports whether the chain is a development chain, where some risks are acceptable.
-func (t *target) dev() bool { return keys.IsDevChain(t.chain.ID) }
+func (t *target) dev() bool { return config.IsDevChain(t.chain.ID) }
 
 // discard ignores facts.
 func discard(context.Context, messages.Fact) {}

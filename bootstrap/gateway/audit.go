@@ -49,13 +49,8 @@ func tailCommand() *cobra.Command {
 				if form != outputTable {
 					return json.NewEncoder(out).Encode(e)
 				}
-				what := "to a user"
-				if e.Notice != nil {
-					what = e.Notice.String()
-				} else if !e.ToUser {
-					what = fmt.Sprintf("to everybody  request %d, handles: %d", e.Request.Number, len(e.Handles))
-				}
-				_, err := fmt.Fprintf(out, "%s  %s  leaf %d  %s\n", timestamp(e.Time), e.Party, e.Leaf, what)
+				_, err := fmt.Fprintf(out, "%s  %s  leaf %d  %s\n", timestamp(e.Time), e.Party, e.Leaf,
+					describeEntry(e))
 				return err
 			})
 			return cli.Interrupted(cmd.Context(), err)
@@ -65,6 +60,20 @@ func tailCommand() *cobra.Command {
 	tail.Flags().Uint16Var(&party, "party", 0, "number of one party; 0 means all")
 	form.flag(tail)
 	return tail
+}
+
+// describeEntry says what a party has released, and to whom.
+func describeEntry(e mirror.Entry) string {
+	switch {
+	case e.Notice != nil:
+		return e.Notice.String()
+	case e.ToUser:
+		return "to a user"
+	case e.TimeKey != messages.TimeKey{}:
+		return "to everybody  " + e.TimeKey.String()
+	default:
+		return fmt.Sprintf("to everybody  request %d, handles: %d", e.Request.Number, len(e.Handles))
+	}
 }
 
 func proveCommand() *cobra.Command {
@@ -126,7 +135,8 @@ func verifyLogCommand() *cobra.Command {
 		Long: "Works offline. FILE is what gateway log prove or who has written. FOLDER has the logs " +
 			"of all parties and the requests of the chain. With --save it is filled before, from a node " +
 			"and the chain.\n\n" +
-			"A folder proves which party has released what nobody has requested, or gives an index that " +
+			"A folder proves which party has released what nobody has requested, or the key of a time " +
+			"before that time, or gives an index that " +
 			"hides a release, or has changed its log after it was anchored on the chain. A request that " +
 			"was decrypted, but is in too few logs, proves that one of the other parties has released " +
 			"without logging, or has published nothing for ten minutes: its disk may be full. The node " +

@@ -5,7 +5,6 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"slices"
 	"strconv"
 
 	"kmsgateway/bootstrap/config"
@@ -14,13 +13,6 @@ import (
 	"kmsgateway/messages"
 	"kmsgateway/messages/atomicfile"
 )
-
-// devChains are the default chain ids of development chains, geth's and anvil's. Dealt keys are
-// allowed on these chains only.
-var devChains = []uint64{1337, 31337}
-
-// IsDevChain reports whether a chain id is that of a development chain.
-func IsDevChain(chain uint64) bool { return slices.Contains(devChains, chain) }
 
 // dealtKey is a key that one dealer generated, and therefore knows as a whole.
 type dealtKey struct {
@@ -47,9 +39,9 @@ func Custody(folder string, party int) config.CustodySection {
 // party's sealed share into folder. It refuses other chains, and a folder that already holds a key.
 func Deal(random io.Reader, folder string, chain uint64, dealer threshold.Dealer, t, n int) (
 	dealtKey, error) {
-	if !IsDevChain(chain) {
+	if !config.IsDevChain(chain) {
 		return dealtKey{}, messages.MalformedField("chain-id",
-			fmt.Sprintf("a dealer's key is for development chains only: %v", devChains))
+			"a dealer's key is for development chains only: [1337 31337]")
 	}
 	public := filepath.Join(folder, "public.json")
 	if _, err := os.Stat(public); err == nil {

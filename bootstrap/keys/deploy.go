@@ -33,7 +33,7 @@ const realDelay = 48 * time.Hour
 // delay returns the delay of governance changes. Only development chains default to none, so that
 // keys are active at once.
 func (d DeployOptions) delay(chain messages.ChainID) time.Duration {
-	if d.Delay == 0 && !IsDevChain(uint64(chain)) {
+	if d.Delay == 0 && !config.IsDevChain(uint64(chain)) {
 		return realDelay
 	}
 	return d.Delay
@@ -56,7 +56,7 @@ func (d DeployOptions) minLifetime(
 		return 0, messages.MalformedField("--min-lifetime", fmt.Sprintf("want 1s to %s", maxMinLifetime))
 	case d.MinLifetime != 0:
 		return d.MinLifetime, nil
-	case IsDevChain(uint64(client.Chain())):
+	case config.IsDevChain(uint64(client.Chain())):
 		return devMinLifetime, nil
 	default:
 		return client.MeasureLifetime(ctx)
@@ -174,7 +174,7 @@ const devFeeRate = 5_000_000_000
 
 // feeRate returns the fee rate of a new key and of tallies. On a real chain it is 0 until setFee.
 func feeRate(chain messages.ChainID) (rate messages.Wei) {
-	if IsDevChain(uint64(chain)) {
+	if config.IsDevChain(uint64(chain)) {
 		binary.BigEndian.PutUint64(rate[len(rate)-8:], devFeeRate)
 	}
 	return rate

@@ -13,7 +13,7 @@ import (
 
 func TestPurposesAreTheClosedList(t *testing.T) {
 	want := []string{"kmsgateway/decrypt/v1", "kmsgateway/attest/v1", "kmsgateway/beacon/v1",
-		"kmsgateway/canary/v1", "kmsgateway/epoch/v1"}
+		"kmsgateway/canary/v1", "kmsgateway/epoch/v1", "kmsgateway/time/v1"}
 	got := vetkd.Purposes()
 	if len(got) != len(want) {
 		t.Fatalf("%d purposes, want %d", len(got), len(want))
@@ -24,7 +24,7 @@ func TestPurposesAreTheClosedList(t *testing.T) {
 		}
 	}
 	master := newFixture(t, 2, 3).dealing.Committee.Master()
-	for _, p := range []vetkd.Purpose{0, 6, 255} {
+	for _, p := range []vetkd.Purpose{0, 7, 255} {
 		_, err := vetkd.DerivePurpose(master, p, vetkd.AppID{})
 		if _, ok := p.Context(); ok || !errors.Is(err, vetkd.ErrPurpose) {
 			t.Errorf("%s: %v, want ErrPurpose", p, err)

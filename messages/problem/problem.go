@@ -103,7 +103,7 @@ func StatusOf(code messages.Code) int {
 		messages.CodeExpired, messages.CodePermitExpired, messages.CodeBadSignature,
 		messages.CodeWalletNotDeployed:
 		return http.StatusForbidden
-	case messages.CodeNotFound, messages.CodeUnknownKey:
+	case messages.CodeNotFound, messages.CodeUnknownKey, messages.CodeTooEarly:
 		return http.StatusNotFound
 	case messages.CodeConflict:
 		return http.StatusConflict

@@ -2226,6 +2226,8 @@ type Envelope struct {
 	//	*Envelope_SumDecrypted
 	//	*Envelope_SignReadShares
 	//	*Envelope_CollectRead
+	//	*Envelope_SignTime
+	//	*Envelope_TimeSigned
 	Message       isEnvelope_Message `protobuf_oneof:"message"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2458,6 +2460,24 @@ func (x *Envelope) GetCollectRead() *CollectRead {
 	return nil
 }
 
+func (x *Envelope) GetSignTime() *SignTime {
+	if x != nil {
+		if x, ok := x.Message.(*Envelope_SignTime); ok {
+			return x.SignTime
+		}
+	}
+	return nil
+}
+
+func (x *Envelope) GetTimeSigned() *Signed {
+	if x != nil {
+		if x, ok := x.Message.(*Envelope_TimeSigned); ok {
+			return x.TimeSigned
+		}
+	}
+	return nil
+}
+
 type isEnvelope_Message interface {
 	isEnvelope_Message()
 }
@@ -2534,6 +2554,14 @@ type Envelope_CollectRead struct {
 	CollectRead *CollectRead `protobuf:"bytes,22,opt,name=collect_read,json=collectRead,proto3,oneof"`
 }
 
+type Envelope_SignTime struct {
+	SignTime *SignTime `protobuf:"bytes,23,opt,name=sign_time,json=signTime,proto3,oneof"`
+}
+
+type Envelope_TimeSigned struct {
+	TimeSigned *Signed `protobuf:"bytes,24,opt,name=time_signed,json=timeSigned,proto3,oneof"`
+}
+
 func (*Envelope_Decrypt) isEnvelope_Message() {}
 
 func (*Envelope_DecryptDeferred) isEnvelope_Message() {}
@@ -2569,6 +2597,10 @@ func (*Envelope_SumDecrypted) isEnvelope_Message() {}
 func (*Envelope_SignReadShares) isEnvelope_Message() {}
 
 func (*Envelope_CollectRead) isEnvelope_Message() {}
+
+func (*Envelope_SignTime) isEnvelope_Message() {}
+
+func (*Envelope_TimeSigned) isEnvelope_Message() {}
 
 // Letter is the only message that nodes send through the actor library.
 type Letter struct {
@@ -3955,7 +3987,8 @@ const file_messages_wire_gateway_proto_rawDesc = "" +
 	"\fremove_party\x18\v \x01(\v2\x17.kmsgateway.RemovePartyH\x00R\vremovePartyB\a\n" +
 	"\x05entry\"4\n" +
 	"\x05Batch\x12+\n" +
-	"\aentries\x18\x01 \x03(\v2\x11.kmsgateway.EntryR\aentries\"\xbf\t\n" +
+	"\aentries\x18\x01 \x03(\v2\x11.kmsgateway.EntryR\aentries\"\xab\n" +
+	"\n" +
 	"\bEnvelope\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x1f\n" +
@@ -3983,7 +4016,10 @@ const file_messages_wire_gateway_proto_rawDesc = "" +
 	"decryptSum\x12@\n" +
 	"\rsum_decrypted\x18\x14 \x01(\v2\x19.kmsgateway.SubjectSignedH\x00R\fsumDecrypted\x12F\n" +
 	"\x10sign_read_shares\x18\x15 \x01(\v2\x1a.kmsgateway.SignReadSharesH\x00R\x0esignReadShares\x12<\n" +
-	"\fcollect_read\x18\x16 \x01(\v2\x17.kmsgateway.CollectReadH\x00R\vcollectReadB\t\n" +
+	"\fcollect_read\x18\x16 \x01(\v2\x17.kmsgateway.CollectReadH\x00R\vcollectRead\x123\n" +
+	"\tsign_time\x18\x17 \x01(\v2\x14.kmsgateway.SignTimeH\x00R\bsignTime\x125\n" +
+	"\vtime_signed\x18\x18 \x01(\v2\x12.kmsgateway.SignedH\x00R\n" +
+	"timeSignedB\t\n" +
 	"\amessage\"8\n" +
 	"\x06Letter\x12\x12\n" +
 	"\x04from\x18\x01 \x01(\tR\x04from\x12\x1a\n" +
@@ -4174,6 +4210,7 @@ var file_messages_wire_gateway_proto_goTypes = []any{
 	(*SignUserShares)(nil),  // 57: kmsgateway.SignUserShares
 	(*DecryptSum)(nil),      // 58: kmsgateway.DecryptSum
 	(*SignReadShares)(nil),  // 59: kmsgateway.SignReadShares
+	(*SignTime)(nil),        // 60: kmsgateway.SignTime
 }
 var file_messages_wire_gateway_proto_depIdxs = []int32{
 	0,  // 0: kmsgateway.Options.proof:type_name -> kmsgateway.Proof
@@ -4238,33 +4275,35 @@ var file_messages_wire_gateway_proto_depIdxs = []int32{
 	56, // 59: kmsgateway.Envelope.sum_decrypted:type_name -> kmsgateway.SubjectSigned
 	59, // 60: kmsgateway.Envelope.sign_read_shares:type_name -> kmsgateway.SignReadShares
 	11, // 61: kmsgateway.Envelope.collect_read:type_name -> kmsgateway.CollectRead
-	23, // 62: kmsgateway.JoinLedger.member:type_name -> kmsgateway.MemberUp
-	33, // 63: kmsgateway.LedgerAnswer.verdicts:type_name -> kmsgateway.LedgerVerdict
-	19, // 64: kmsgateway.Journaled.send:type_name -> kmsgateway.Send
-	40, // 65: kmsgateway.Record.head:type_name -> kmsgateway.Record.Head
-	41, // 66: kmsgateway.Record.row:type_name -> kmsgateway.Record.Row
-	42, // 67: kmsgateway.Record.user:type_name -> kmsgateway.Record.User
-	44, // 68: kmsgateway.Record.account:type_name -> kmsgateway.Record.Account
-	45, // 69: kmsgateway.Record.member:type_name -> kmsgateway.Record.Member
-	46, // 70: kmsgateway.Record.party:type_name -> kmsgateway.Record.Party
-	39, // 71: kmsgateway.CanaryReports.reports:type_name -> kmsgateway.CanaryReport
-	51, // 72: kmsgateway.Record.Head.cursor:type_name -> kmsgateway.BlockRef
-	51, // 73: kmsgateway.Record.Head.first_final:type_name -> kmsgateway.BlockRef
-	51, // 74: kmsgateway.Record.Head.last_final:type_name -> kmsgateway.BlockRef
-	51, // 75: kmsgateway.Record.Head.next_final:type_name -> kmsgateway.BlockRef
-	4,  // 76: kmsgateway.Record.Row.requested:type_name -> kmsgateway.Requested
-	43, // 77: kmsgateway.Record.Row.closing:type_name -> kmsgateway.Record.Closing
-	49, // 78: kmsgateway.Record.User.admit:type_name -> kmsgateway.AdmitUser
-	43, // 79: kmsgateway.Record.User.closing:type_name -> kmsgateway.Record.Closing
-	1,  // 80: kmsgateway.Record.Closing.outcome:type_name -> kmsgateway.Outcome
-	36, // 81: kmsgateway.Record.Account.journal:type_name -> kmsgateway.Journaled
-	23, // 82: kmsgateway.Record.Member.up:type_name -> kmsgateway.MemberUp
-	25, // 83: kmsgateway.Record.Party.machines:type_name -> kmsgateway.PartyMachine
-	84, // [84:84] is the sub-list for method output_type
-	84, // [84:84] is the sub-list for method input_type
-	84, // [84:84] is the sub-list for extension type_name
-	84, // [84:84] is the sub-list for extension extendee
-	0,  // [0:84] is the sub-list for field type_name
+	60, // 62: kmsgateway.Envelope.sign_time:type_name -> kmsgateway.SignTime
+	53, // 63: kmsgateway.Envelope.time_signed:type_name -> kmsgateway.Signed
+	23, // 64: kmsgateway.JoinLedger.member:type_name -> kmsgateway.MemberUp
+	33, // 65: kmsgateway.LedgerAnswer.verdicts:type_name -> kmsgateway.LedgerVerdict
+	19, // 66: kmsgateway.Journaled.send:type_name -> kmsgateway.Send
+	40, // 67: kmsgateway.Record.head:type_name -> kmsgateway.Record.Head
+	41, // 68: kmsgateway.Record.row:type_name -> kmsgateway.Record.Row
+	42, // 69: kmsgateway.Record.user:type_name -> kmsgateway.Record.User
+	44, // 70: kmsgateway.Record.account:type_name -> kmsgateway.Record.Account
+	45, // 71: kmsgateway.Record.member:type_name -> kmsgateway.Record.Member
+	46, // 72: kmsgateway.Record.party:type_name -> kmsgateway.Record.Party
+	39, // 73: kmsgateway.CanaryReports.reports:type_name -> kmsgateway.CanaryReport
+	51, // 74: kmsgateway.Record.Head.cursor:type_name -> kmsgateway.BlockRef
+	51, // 75: kmsgateway.Record.Head.first_final:type_name -> kmsgateway.BlockRef
+	51, // 76: kmsgateway.Record.Head.last_final:type_name -> kmsgateway.BlockRef
+	51, // 77: kmsgateway.Record.Head.next_final:type_name -> kmsgateway.BlockRef
+	4,  // 78: kmsgateway.Record.Row.requested:type_name -> kmsgateway.Requested
+	43, // 79: kmsgateway.Record.Row.closing:type_name -> kmsgateway.Record.Closing
+	49, // 80: kmsgateway.Record.User.admit:type_name -> kmsgateway.AdmitUser
+	43, // 81: kmsgateway.Record.User.closing:type_name -> kmsgateway.Record.Closing
+	1,  // 82: kmsgateway.Record.Closing.outcome:type_name -> kmsgateway.Outcome
+	36, // 83: kmsgateway.Record.Account.journal:type_name -> kmsgateway.Journaled
+	23, // 84: kmsgateway.Record.Member.up:type_name -> kmsgateway.MemberUp
+	25, // 85: kmsgateway.Record.Party.machines:type_name -> kmsgateway.PartyMachine
+	86, // [86:86] is the sub-list for method output_type
+	86, // [86:86] is the sub-list for method input_type
+	86, // [86:86] is the sub-list for extension type_name
+	86, // [86:86] is the sub-list for extension extendee
+	0,  // [0:86] is the sub-list for field type_name
 }
 
 func init() { file_messages_wire_gateway_proto_init() }
@@ -4309,6 +4348,8 @@ func file_messages_wire_gateway_proto_init() {
 		(*Envelope_SumDecrypted)(nil),
 		(*Envelope_SignReadShares)(nil),
 		(*Envelope_CollectRead)(nil),
+		(*Envelope_SignTime)(nil),
+		(*Envelope_TimeSigned)(nil),
 	}
 	file_messages_wire_gateway_proto_msgTypes[34].OneofWrappers = []any{
 		(*Record_Head_)(nil),

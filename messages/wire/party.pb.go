@@ -1973,6 +1973,144 @@ func (x *DecryptSumRequest) GetRequest() *DecryptSum {
 	return nil
 }
 
+// SignTime requests the party's share of a time key. The id of the request follows from the first
+// four fields.
+type SignTime struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Clock         uint64                 `protobuf:"varint,1,opt,name=clock,proto3" json:"clock,omitempty"`                       // the chain whose final block must have reached the time
+	Chain         uint64                 `protobuf:"varint,2,opt,name=chain,proto3" json:"chain,omitempty"`                       // in the derivation: the same, or 0 for letters
+	Key           []byte                 `protobuf:"bytes,3,opt,name=key,proto3" json:"key,omitempty"`                            // 32
+	Time          uint64                 `protobuf:"varint,4,opt,name=time,proto3" json:"time,omitempty"`                         // Unix seconds of a whole minute, in 2026 or later
+	Party         uint32                 `protobuf:"varint,5,opt,name=party,proto3" json:"party,omitempty"`                       // from 1
+	Epoch         uint32                 `protobuf:"varint,6,opt,name=epoch,proto3" json:"epoch,omitempty"`                       // from 1
+	BudgetMs      uint64                 `protobuf:"varint,7,opt,name=budget_ms,json=budgetMs,proto3" json:"budget_ms,omitempty"` // remaining time; 0 means none
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SignTime) Reset() {
+	*x = SignTime{}
+	mi := &file_messages_wire_party_proto_msgTypes[28]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SignTime) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SignTime) ProtoMessage() {}
+
+func (x *SignTime) ProtoReflect() protoreflect.Message {
+	mi := &file_messages_wire_party_proto_msgTypes[28]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SignTime.ProtoReflect.Descriptor instead.
+func (*SignTime) Descriptor() ([]byte, []int) {
+	return file_messages_wire_party_proto_rawDescGZIP(), []int{28}
+}
+
+func (x *SignTime) GetClock() uint64 {
+	if x != nil {
+		return x.Clock
+	}
+	return 0
+}
+
+func (x *SignTime) GetChain() uint64 {
+	if x != nil {
+		return x.Chain
+	}
+	return 0
+}
+
+func (x *SignTime) GetKey() []byte {
+	if x != nil {
+		return x.Key
+	}
+	return nil
+}
+
+func (x *SignTime) GetTime() uint64 {
+	if x != nil {
+		return x.Time
+	}
+	return 0
+}
+
+func (x *SignTime) GetParty() uint32 {
+	if x != nil {
+		return x.Party
+	}
+	return 0
+}
+
+func (x *SignTime) GetEpoch() uint32 {
+	if x != nil {
+		return x.Epoch
+	}
+	return 0
+}
+
+func (x *SignTime) GetBudgetMs() uint64 {
+	if x != nil {
+		return x.BudgetMs
+	}
+	return 0
+}
+
+type SignTimeRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Request       *SignTime              `protobuf:"bytes,1,opt,name=request,proto3" json:"request,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SignTimeRequest) Reset() {
+	*x = SignTimeRequest{}
+	mi := &file_messages_wire_party_proto_msgTypes[29]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SignTimeRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SignTimeRequest) ProtoMessage() {}
+
+func (x *SignTimeRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_messages_wire_party_proto_msgTypes[29]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SignTimeRequest.ProtoReflect.Descriptor instead.
+func (*SignTimeRequest) Descriptor() ([]byte, []int) {
+	return file_messages_wire_party_proto_rawDescGZIP(), []int{29}
+}
+
+func (x *SignTimeRequest) GetRequest() *SignTime {
+	if x != nil {
+		return x.Request
+	}
+	return nil
+}
+
 type DescribeRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -1981,7 +2119,7 @@ type DescribeRequest struct {
 
 func (x *DescribeRequest) Reset() {
 	*x = DescribeRequest{}
-	mi := &file_messages_wire_party_proto_msgTypes[28]
+	mi := &file_messages_wire_party_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1993,7 +2131,7 @@ func (x *DescribeRequest) String() string {
 func (*DescribeRequest) ProtoMessage() {}
 
 func (x *DescribeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_messages_wire_party_proto_msgTypes[28]
+	mi := &file_messages_wire_party_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2006,7 +2144,7 @@ func (x *DescribeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeRequest.ProtoReflect.Descriptor instead.
 func (*DescribeRequest) Descriptor() ([]byte, []int) {
-	return file_messages_wire_party_proto_rawDescGZIP(), []int{28}
+	return file_messages_wire_party_proto_rawDescGZIP(), []int{30}
 }
 
 // HeldKey identifies a key share of the party.
@@ -2020,7 +2158,7 @@ type HeldKey struct {
 
 func (x *HeldKey) Reset() {
 	*x = HeldKey{}
-	mi := &file_messages_wire_party_proto_msgTypes[29]
+	mi := &file_messages_wire_party_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2032,7 +2170,7 @@ func (x *HeldKey) String() string {
 func (*HeldKey) ProtoMessage() {}
 
 func (x *HeldKey) ProtoReflect() protoreflect.Message {
-	mi := &file_messages_wire_party_proto_msgTypes[29]
+	mi := &file_messages_wire_party_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2045,7 +2183,7 @@ func (x *HeldKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HeldKey.ProtoReflect.Descriptor instead.
 func (*HeldKey) Descriptor() ([]byte, []int) {
-	return file_messages_wire_party_proto_rawDescGZIP(), []int{29}
+	return file_messages_wire_party_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *HeldKey) GetKey() []byte {
@@ -2078,7 +2216,7 @@ type Description struct {
 
 func (x *Description) Reset() {
 	*x = Description{}
-	mi := &file_messages_wire_party_proto_msgTypes[30]
+	mi := &file_messages_wire_party_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2090,7 +2228,7 @@ func (x *Description) String() string {
 func (*Description) ProtoMessage() {}
 
 func (x *Description) ProtoReflect() protoreflect.Message {
-	mi := &file_messages_wire_party_proto_msgTypes[30]
+	mi := &file_messages_wire_party_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2103,7 +2241,7 @@ func (x *Description) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Description.ProtoReflect.Descriptor instead.
 func (*Description) Descriptor() ([]byte, []int) {
-	return file_messages_wire_party_proto_rawDescGZIP(), []int{30}
+	return file_messages_wire_party_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Description) GetParty() uint32 {
@@ -2168,7 +2306,7 @@ type SignCanaryRequest struct {
 
 func (x *SignCanaryRequest) Reset() {
 	*x = SignCanaryRequest{}
-	mi := &file_messages_wire_party_proto_msgTypes[31]
+	mi := &file_messages_wire_party_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2180,7 +2318,7 @@ func (x *SignCanaryRequest) String() string {
 func (*SignCanaryRequest) ProtoMessage() {}
 
 func (x *SignCanaryRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_messages_wire_party_proto_msgTypes[31]
+	mi := &file_messages_wire_party_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2193,7 +2331,7 @@ func (x *SignCanaryRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignCanaryRequest.ProtoReflect.Descriptor instead.
 func (*SignCanaryRequest) Descriptor() ([]byte, []int) {
-	return file_messages_wire_party_proto_rawDescGZIP(), []int{31}
+	return file_messages_wire_party_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *SignCanaryRequest) GetParty() uint32 {
@@ -2236,7 +2374,7 @@ type SignCanaryReply struct {
 
 func (x *SignCanaryReply) Reset() {
 	*x = SignCanaryReply{}
-	mi := &file_messages_wire_party_proto_msgTypes[32]
+	mi := &file_messages_wire_party_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2248,7 +2386,7 @@ func (x *SignCanaryReply) String() string {
 func (*SignCanaryReply) ProtoMessage() {}
 
 func (x *SignCanaryReply) ProtoReflect() protoreflect.Message {
-	mi := &file_messages_wire_party_proto_msgTypes[32]
+	mi := &file_messages_wire_party_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2261,7 +2399,7 @@ func (x *SignCanaryReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignCanaryReply.ProtoReflect.Descriptor instead.
 func (*SignCanaryReply) Descriptor() ([]byte, []int) {
-	return file_messages_wire_party_proto_rawDescGZIP(), []int{32}
+	return file_messages_wire_party_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *SignCanaryReply) GetShare() []byte {
@@ -2293,7 +2431,7 @@ type NextEntryRequest struct {
 
 func (x *NextEntryRequest) Reset() {
 	*x = NextEntryRequest{}
-	mi := &file_messages_wire_party_proto_msgTypes[33]
+	mi := &file_messages_wire_party_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2305,7 +2443,7 @@ func (x *NextEntryRequest) String() string {
 func (*NextEntryRequest) ProtoMessage() {}
 
 func (x *NextEntryRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_messages_wire_party_proto_msgTypes[33]
+	mi := &file_messages_wire_party_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2318,7 +2456,7 @@ func (x *NextEntryRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NextEntryRequest.ProtoReflect.Descriptor instead.
 func (*NextEntryRequest) Descriptor() ([]byte, []int) {
-	return file_messages_wire_party_proto_rawDescGZIP(), []int{33}
+	return file_messages_wire_party_proto_rawDescGZIP(), []int{35}
 }
 
 type NextEntryReply struct {
@@ -2333,7 +2471,7 @@ type NextEntryReply struct {
 
 func (x *NextEntryReply) Reset() {
 	*x = NextEntryReply{}
-	mi := &file_messages_wire_party_proto_msgTypes[34]
+	mi := &file_messages_wire_party_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2345,7 +2483,7 @@ func (x *NextEntryReply) String() string {
 func (*NextEntryReply) ProtoMessage() {}
 
 func (x *NextEntryReply) ProtoReflect() protoreflect.Message {
-	mi := &file_messages_wire_party_proto_msgTypes[34]
+	mi := &file_messages_wire_party_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2358,7 +2496,7 @@ func (x *NextEntryReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NextEntryReply.ProtoReflect.Descriptor instead.
 func (*NextEntryReply) Descriptor() ([]byte, []int) {
-	return file_messages_wire_party_proto_rawDescGZIP(), []int{34}
+	return file_messages_wire_party_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *NextEntryReply) GetEntry() *KeyLogEntry {
@@ -2388,7 +2526,7 @@ type KeyLogEntry struct {
 
 func (x *KeyLogEntry) Reset() {
 	*x = KeyLogEntry{}
-	mi := &file_messages_wire_party_proto_msgTypes[35]
+	mi := &file_messages_wire_party_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2400,7 +2538,7 @@ func (x *KeyLogEntry) String() string {
 func (*KeyLogEntry) ProtoMessage() {}
 
 func (x *KeyLogEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_messages_wire_party_proto_msgTypes[35]
+	mi := &file_messages_wire_party_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2413,7 +2551,7 @@ func (x *KeyLogEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeyLogEntry.ProtoReflect.Descriptor instead.
 func (*KeyLogEntry) Descriptor() ([]byte, []int) {
-	return file_messages_wire_party_proto_rawDescGZIP(), []int{35}
+	return file_messages_wire_party_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *KeyLogEntry) GetAuthor() []byte {
@@ -2461,7 +2599,7 @@ type AuditReadRequest struct {
 
 func (x *AuditReadRequest) Reset() {
 	*x = AuditReadRequest{}
-	mi := &file_messages_wire_party_proto_msgTypes[36]
+	mi := &file_messages_wire_party_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2473,7 +2611,7 @@ func (x *AuditReadRequest) String() string {
 func (*AuditReadRequest) ProtoMessage() {}
 
 func (x *AuditReadRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_messages_wire_party_proto_msgTypes[36]
+	mi := &file_messages_wire_party_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2486,7 +2624,7 @@ func (x *AuditReadRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditReadRequest.ProtoReflect.Descriptor instead.
 func (*AuditReadRequest) Descriptor() ([]byte, []int) {
-	return file_messages_wire_party_proto_rawDescGZIP(), []int{36}
+	return file_messages_wire_party_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *AuditReadRequest) GetPath() string {
@@ -2523,7 +2661,7 @@ type AuditReadReply struct {
 
 func (x *AuditReadReply) Reset() {
 	*x = AuditReadReply{}
-	mi := &file_messages_wire_party_proto_msgTypes[37]
+	mi := &file_messages_wire_party_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2535,7 +2673,7 @@ func (x *AuditReadReply) String() string {
 func (*AuditReadReply) ProtoMessage() {}
 
 func (x *AuditReadReply) ProtoReflect() protoreflect.Message {
-	mi := &file_messages_wire_party_proto_msgTypes[37]
+	mi := &file_messages_wire_party_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2548,7 +2686,7 @@ func (x *AuditReadReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditReadReply.ProtoReflect.Descriptor instead.
 func (*AuditReadReply) Descriptor() ([]byte, []int) {
-	return file_messages_wire_party_proto_rawDescGZIP(), []int{37}
+	return file_messages_wire_party_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *AuditReadReply) GetContent() []byte {
@@ -2584,7 +2722,7 @@ type AuditWhoRequest struct {
 
 func (x *AuditWhoRequest) Reset() {
 	*x = AuditWhoRequest{}
-	mi := &file_messages_wire_party_proto_msgTypes[38]
+	mi := &file_messages_wire_party_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2596,7 +2734,7 @@ func (x *AuditWhoRequest) String() string {
 func (*AuditWhoRequest) ProtoMessage() {}
 
 func (x *AuditWhoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_messages_wire_party_proto_msgTypes[38]
+	mi := &file_messages_wire_party_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2609,7 +2747,7 @@ func (x *AuditWhoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditWhoRequest.ProtoReflect.Descriptor instead.
 func (*AuditWhoRequest) Descriptor() ([]byte, []int) {
-	return file_messages_wire_party_proto_rawDescGZIP(), []int{38}
+	return file_messages_wire_party_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *AuditWhoRequest) GetChain() uint64 {
@@ -2683,7 +2821,7 @@ type AuditWhoReply struct {
 
 func (x *AuditWhoReply) Reset() {
 	*x = AuditWhoReply{}
-	mi := &file_messages_wire_party_proto_msgTypes[39]
+	mi := &file_messages_wire_party_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2695,7 +2833,7 @@ func (x *AuditWhoReply) String() string {
 func (*AuditWhoReply) ProtoMessage() {}
 
 func (x *AuditWhoReply) ProtoReflect() protoreflect.Message {
-	mi := &file_messages_wire_party_proto_msgTypes[39]
+	mi := &file_messages_wire_party_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2708,7 +2846,7 @@ func (x *AuditWhoReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditWhoReply.ProtoReflect.Descriptor instead.
 func (*AuditWhoReply) Descriptor() ([]byte, []int) {
-	return file_messages_wire_party_proto_rawDescGZIP(), []int{39}
+	return file_messages_wire_party_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *AuditWhoReply) GetSealed() []byte {
@@ -2743,7 +2881,7 @@ type AuditRelayRequest struct {
 
 func (x *AuditRelayRequest) Reset() {
 	*x = AuditRelayRequest{}
-	mi := &file_messages_wire_party_proto_msgTypes[40]
+	mi := &file_messages_wire_party_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2755,7 +2893,7 @@ func (x *AuditRelayRequest) String() string {
 func (*AuditRelayRequest) ProtoMessage() {}
 
 func (x *AuditRelayRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_messages_wire_party_proto_msgTypes[40]
+	mi := &file_messages_wire_party_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2768,7 +2906,7 @@ func (x *AuditRelayRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditRelayRequest.ProtoReflect.Descriptor instead.
 func (*AuditRelayRequest) Descriptor() ([]byte, []int) {
-	return file_messages_wire_party_proto_rawDescGZIP(), []int{40}
+	return file_messages_wire_party_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *AuditRelayRequest) GetRequests() []*WitnessRequest {
@@ -2797,7 +2935,7 @@ type AuditRelayReply struct {
 
 func (x *AuditRelayReply) Reset() {
 	*x = AuditRelayReply{}
-	mi := &file_messages_wire_party_proto_msgTypes[41]
+	mi := &file_messages_wire_party_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2809,7 +2947,7 @@ func (x *AuditRelayReply) String() string {
 func (*AuditRelayReply) ProtoMessage() {}
 
 func (x *AuditRelayReply) ProtoReflect() protoreflect.Message {
-	mi := &file_messages_wire_party_proto_msgTypes[41]
+	mi := &file_messages_wire_party_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2822,7 +2960,7 @@ func (x *AuditRelayReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditRelayReply.ProtoReflect.Descriptor instead.
 func (*AuditRelayReply) Descriptor() ([]byte, []int) {
-	return file_messages_wire_party_proto_rawDescGZIP(), []int{41}
+	return file_messages_wire_party_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *AuditRelayReply) GetRequests() []*WitnessRequest {
@@ -2852,7 +2990,7 @@ type WitnessRequest struct {
 
 func (x *WitnessRequest) Reset() {
 	*x = WitnessRequest{}
-	mi := &file_messages_wire_party_proto_msgTypes[42]
+	mi := &file_messages_wire_party_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2864,7 +3002,7 @@ func (x *WitnessRequest) String() string {
 func (*WitnessRequest) ProtoMessage() {}
 
 func (x *WitnessRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_messages_wire_party_proto_msgTypes[42]
+	mi := &file_messages_wire_party_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2877,7 +3015,7 @@ func (x *WitnessRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WitnessRequest.ProtoReflect.Descriptor instead.
 func (*WitnessRequest) Descriptor() ([]byte, []int) {
-	return file_messages_wire_party_proto_rawDescGZIP(), []int{42}
+	return file_messages_wire_party_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *WitnessRequest) GetLog() []byte {
@@ -2923,7 +3061,7 @@ type WitnessResponse struct {
 
 func (x *WitnessResponse) Reset() {
 	*x = WitnessResponse{}
-	mi := &file_messages_wire_party_proto_msgTypes[43]
+	mi := &file_messages_wire_party_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2935,7 +3073,7 @@ func (x *WitnessResponse) String() string {
 func (*WitnessResponse) ProtoMessage() {}
 
 func (x *WitnessResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_messages_wire_party_proto_msgTypes[43]
+	mi := &file_messages_wire_party_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2948,7 +3086,7 @@ func (x *WitnessResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WitnessResponse.ProtoReflect.Descriptor instead.
 func (*WitnessResponse) Descriptor() ([]byte, []int) {
-	return file_messages_wire_party_proto_rawDescGZIP(), []int{43}
+	return file_messages_wire_party_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *WitnessResponse) GetLog() []byte {
@@ -3150,7 +3288,17 @@ const file_messages_wire_party_proto_rawDesc = "" +
 	"\x05epoch\x18\x05 \x01(\rR\x05epoch\x12\x1b\n" +
 	"\tbudget_ms\x18\x06 \x01(\x04R\bbudgetMs\"E\n" +
 	"\x11DecryptSumRequest\x120\n" +
-	"\arequest\x18\x01 \x01(\v2\x16.kmsgateway.DecryptSumR\arequest\"\x11\n" +
+	"\arequest\x18\x01 \x01(\v2\x16.kmsgateway.DecryptSumR\arequest\"\xa5\x01\n" +
+	"\bSignTime\x12\x14\n" +
+	"\x05clock\x18\x01 \x01(\x04R\x05clock\x12\x14\n" +
+	"\x05chain\x18\x02 \x01(\x04R\x05chain\x12\x10\n" +
+	"\x03key\x18\x03 \x01(\fR\x03key\x12\x12\n" +
+	"\x04time\x18\x04 \x01(\x04R\x04time\x12\x14\n" +
+	"\x05party\x18\x05 \x01(\rR\x05party\x12\x14\n" +
+	"\x05epoch\x18\x06 \x01(\rR\x05epoch\x12\x1b\n" +
+	"\tbudget_ms\x18\a \x01(\x04R\bbudgetMs\"A\n" +
+	"\x0fSignTimeRequest\x12.\n" +
+	"\arequest\x18\x01 \x01(\v2\x14.kmsgateway.SignTimeR\arequest\"\x11\n" +
 	"\x0fDescribeRequest\"1\n" +
 	"\aHeldKey\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\fR\x03key\x12\x14\n" +
@@ -3224,7 +3372,7 @@ const file_messages_wire_party_proto_rawDesc = "" +
 	"signedKeys\x12\x16\n" +
 	"\x06status\x18\x04 \x01(\rR\x06status\x12\x12\n" +
 	"\x04body\x18\x05 \x01(\fR\x04body\x12\x18\n" +
-	"\arequest\x18\x06 \x01(\fR\arequest2\x9b\x06\n" +
+	"\arequest\x18\x06 \x01(\fR\arequest2\xd9\x06\n" +
 	"\x05Party\x12@\n" +
 	"\n" +
 	"SignShares\x12\x1d.kmsgateway.SignSharesRequest\x1a\x13.kmsgateway.Answers\x12K\n" +
@@ -3232,7 +3380,8 @@ const file_messages_wire_party_proto_rawDesc = "" +
 	"\x0eSignUserShares\x12!.kmsgateway.SignUserSharesRequest\x1a\x13.kmsgateway.Answers\x12H\n" +
 	"\x0eSignReadShares\x12!.kmsgateway.SignReadSharesRequest\x1a\x13.kmsgateway.Answers\x12G\n" +
 	"\n" +
-	"DecryptSum\x12\x1d.kmsgateway.DecryptSumRequest\x1a\x1a.kmsgateway.SubjectAnswers\x12@\n" +
+	"DecryptSum\x12\x1d.kmsgateway.DecryptSumRequest\x1a\x1a.kmsgateway.SubjectAnswers\x12<\n" +
+	"\bSignTime\x12\x1b.kmsgateway.SignTimeRequest\x1a\x13.kmsgateway.Answers\x12@\n" +
 	"\bDescribe\x12\x1b.kmsgateway.DescribeRequest\x1a\x17.kmsgateway.Description\x12H\n" +
 	"\n" +
 	"SignCanary\x12\x1d.kmsgateway.SignCanaryRequest\x1a\x1b.kmsgateway.SignCanaryReply\x12E\n" +
@@ -3254,7 +3403,7 @@ func file_messages_wire_party_proto_rawDescGZIP() []byte {
 	return file_messages_wire_party_proto_rawDescData
 }
 
-var file_messages_wire_party_proto_msgTypes = make([]protoimpl.MessageInfo, 45)
+var file_messages_wire_party_proto_msgTypes = make([]protoimpl.MessageInfo, 47)
 var file_messages_wire_party_proto_goTypes = []any{
 	(*RequestID)(nil),             // 0: kmsgateway.RequestID
 	(*BlockRef)(nil),              // 1: kmsgateway.BlockRef
@@ -3284,23 +3433,25 @@ var file_messages_wire_party_proto_goTypes = []any{
 	(*LoggedPermit)(nil),          // 25: kmsgateway.LoggedPermit
 	(*DecryptSum)(nil),            // 26: kmsgateway.DecryptSum
 	(*DecryptSumRequest)(nil),     // 27: kmsgateway.DecryptSumRequest
-	(*DescribeRequest)(nil),       // 28: kmsgateway.DescribeRequest
-	(*HeldKey)(nil),               // 29: kmsgateway.HeldKey
-	(*Description)(nil),           // 30: kmsgateway.Description
-	(*SignCanaryRequest)(nil),     // 31: kmsgateway.SignCanaryRequest
-	(*SignCanaryReply)(nil),       // 32: kmsgateway.SignCanaryReply
-	(*NextEntryRequest)(nil),      // 33: kmsgateway.NextEntryRequest
-	(*NextEntryReply)(nil),        // 34: kmsgateway.NextEntryReply
-	(*KeyLogEntry)(nil),           // 35: kmsgateway.KeyLogEntry
-	(*AuditReadRequest)(nil),      // 36: kmsgateway.AuditReadRequest
-	(*AuditReadReply)(nil),        // 37: kmsgateway.AuditReadReply
-	(*AuditWhoRequest)(nil),       // 38: kmsgateway.AuditWhoRequest
-	(*AuditWhoReply)(nil),         // 39: kmsgateway.AuditWhoReply
-	(*AuditRelayRequest)(nil),     // 40: kmsgateway.AuditRelayRequest
-	(*AuditRelayReply)(nil),       // 41: kmsgateway.AuditRelayReply
-	(*WitnessRequest)(nil),        // 42: kmsgateway.WitnessRequest
-	(*WitnessResponse)(nil),       // 43: kmsgateway.WitnessResponse
-	nil,                           // 44: kmsgateway.AuditReadReply.FilesEntry
+	(*SignTime)(nil),              // 28: kmsgateway.SignTime
+	(*SignTimeRequest)(nil),       // 29: kmsgateway.SignTimeRequest
+	(*DescribeRequest)(nil),       // 30: kmsgateway.DescribeRequest
+	(*HeldKey)(nil),               // 31: kmsgateway.HeldKey
+	(*Description)(nil),           // 32: kmsgateway.Description
+	(*SignCanaryRequest)(nil),     // 33: kmsgateway.SignCanaryRequest
+	(*SignCanaryReply)(nil),       // 34: kmsgateway.SignCanaryReply
+	(*NextEntryRequest)(nil),      // 35: kmsgateway.NextEntryRequest
+	(*NextEntryReply)(nil),        // 36: kmsgateway.NextEntryReply
+	(*KeyLogEntry)(nil),           // 37: kmsgateway.KeyLogEntry
+	(*AuditReadRequest)(nil),      // 38: kmsgateway.AuditReadRequest
+	(*AuditReadReply)(nil),        // 39: kmsgateway.AuditReadReply
+	(*AuditWhoRequest)(nil),       // 40: kmsgateway.AuditWhoRequest
+	(*AuditWhoReply)(nil),         // 41: kmsgateway.AuditWhoReply
+	(*AuditRelayRequest)(nil),     // 42: kmsgateway.AuditRelayRequest
+	(*AuditRelayReply)(nil),       // 43: kmsgateway.AuditRelayReply
+	(*WitnessRequest)(nil),        // 44: kmsgateway.WitnessRequest
+	(*WitnessResponse)(nil),       // 45: kmsgateway.WitnessResponse
+	nil,                           // 46: kmsgateway.AuditReadReply.FilesEntry
 }
 var file_messages_wire_party_proto_depIdxs = []int32{
 	1,  // 0: kmsgateway.EventPlace.block:type_name -> kmsgateway.BlockRef
@@ -3337,42 +3488,45 @@ var file_messages_wire_party_proto_depIdxs = []int32{
 	21, // 31: kmsgateway.LoggedPermit.permit:type_name -> kmsgateway.ReadPermit
 	0,  // 32: kmsgateway.DecryptSum.request:type_name -> kmsgateway.RequestID
 	26, // 33: kmsgateway.DecryptSumRequest.request:type_name -> kmsgateway.DecryptSum
-	29, // 34: kmsgateway.Description.keys:type_name -> kmsgateway.HeldKey
-	35, // 35: kmsgateway.NextEntryReply.entry:type_name -> kmsgateway.KeyLogEntry
-	35, // 36: kmsgateway.NextEntryReply.anchor:type_name -> kmsgateway.KeyLogEntry
-	44, // 37: kmsgateway.AuditReadReply.files:type_name -> kmsgateway.AuditReadReply.FilesEntry
-	3,  // 38: kmsgateway.AuditWhoRequest.inputs:type_name -> kmsgateway.InputHint
-	42, // 39: kmsgateway.AuditRelayRequest.requests:type_name -> kmsgateway.WitnessRequest
-	43, // 40: kmsgateway.AuditRelayRequest.responses:type_name -> kmsgateway.WitnessResponse
-	42, // 41: kmsgateway.AuditRelayReply.requests:type_name -> kmsgateway.WitnessRequest
-	43, // 42: kmsgateway.AuditRelayReply.responses:type_name -> kmsgateway.WitnessResponse
-	16, // 43: kmsgateway.Party.SignShares:input_type -> kmsgateway.SignSharesRequest
-	17, // 44: kmsgateway.Party.SignOutcomes:input_type -> kmsgateway.SignOutcomesRequest
-	20, // 45: kmsgateway.Party.SignUserShares:input_type -> kmsgateway.SignUserSharesRequest
-	24, // 46: kmsgateway.Party.SignReadShares:input_type -> kmsgateway.SignReadSharesRequest
-	27, // 47: kmsgateway.Party.DecryptSum:input_type -> kmsgateway.DecryptSumRequest
-	28, // 48: kmsgateway.Party.Describe:input_type -> kmsgateway.DescribeRequest
-	31, // 49: kmsgateway.Party.SignCanary:input_type -> kmsgateway.SignCanaryRequest
-	33, // 50: kmsgateway.Party.NextEntry:input_type -> kmsgateway.NextEntryRequest
-	36, // 51: kmsgateway.Party.AuditRead:input_type -> kmsgateway.AuditReadRequest
-	38, // 52: kmsgateway.Party.AuditWho:input_type -> kmsgateway.AuditWhoRequest
-	40, // 53: kmsgateway.Party.AuditRelay:input_type -> kmsgateway.AuditRelayRequest
-	10, // 54: kmsgateway.Party.SignShares:output_type -> kmsgateway.Answers
-	11, // 55: kmsgateway.Party.SignOutcomes:output_type -> kmsgateway.SubjectAnswers
-	10, // 56: kmsgateway.Party.SignUserShares:output_type -> kmsgateway.Answers
-	10, // 57: kmsgateway.Party.SignReadShares:output_type -> kmsgateway.Answers
-	11, // 58: kmsgateway.Party.DecryptSum:output_type -> kmsgateway.SubjectAnswers
-	30, // 59: kmsgateway.Party.Describe:output_type -> kmsgateway.Description
-	32, // 60: kmsgateway.Party.SignCanary:output_type -> kmsgateway.SignCanaryReply
-	34, // 61: kmsgateway.Party.NextEntry:output_type -> kmsgateway.NextEntryReply
-	37, // 62: kmsgateway.Party.AuditRead:output_type -> kmsgateway.AuditReadReply
-	39, // 63: kmsgateway.Party.AuditWho:output_type -> kmsgateway.AuditWhoReply
-	41, // 64: kmsgateway.Party.AuditRelay:output_type -> kmsgateway.AuditRelayReply
-	54, // [54:65] is the sub-list for method output_type
-	43, // [43:54] is the sub-list for method input_type
-	43, // [43:43] is the sub-list for extension type_name
-	43, // [43:43] is the sub-list for extension extendee
-	0,  // [0:43] is the sub-list for field type_name
+	28, // 34: kmsgateway.SignTimeRequest.request:type_name -> kmsgateway.SignTime
+	31, // 35: kmsgateway.Description.keys:type_name -> kmsgateway.HeldKey
+	37, // 36: kmsgateway.NextEntryReply.entry:type_name -> kmsgateway.KeyLogEntry
+	37, // 37: kmsgateway.NextEntryReply.anchor:type_name -> kmsgateway.KeyLogEntry
+	46, // 38: kmsgateway.AuditReadReply.files:type_name -> kmsgateway.AuditReadReply.FilesEntry
+	3,  // 39: kmsgateway.AuditWhoRequest.inputs:type_name -> kmsgateway.InputHint
+	44, // 40: kmsgateway.AuditRelayRequest.requests:type_name -> kmsgateway.WitnessRequest
+	45, // 41: kmsgateway.AuditRelayRequest.responses:type_name -> kmsgateway.WitnessResponse
+	44, // 42: kmsgateway.AuditRelayReply.requests:type_name -> kmsgateway.WitnessRequest
+	45, // 43: kmsgateway.AuditRelayReply.responses:type_name -> kmsgateway.WitnessResponse
+	16, // 44: kmsgateway.Party.SignShares:input_type -> kmsgateway.SignSharesRequest
+	17, // 45: kmsgateway.Party.SignOutcomes:input_type -> kmsgateway.SignOutcomesRequest
+	20, // 46: kmsgateway.Party.SignUserShares:input_type -> kmsgateway.SignUserSharesRequest
+	24, // 47: kmsgateway.Party.SignReadShares:input_type -> kmsgateway.SignReadSharesRequest
+	27, // 48: kmsgateway.Party.DecryptSum:input_type -> kmsgateway.DecryptSumRequest
+	29, // 49: kmsgateway.Party.SignTime:input_type -> kmsgateway.SignTimeRequest
+	30, // 50: kmsgateway.Party.Describe:input_type -> kmsgateway.DescribeRequest
+	33, // 51: kmsgateway.Party.SignCanary:input_type -> kmsgateway.SignCanaryRequest
+	35, // 52: kmsgateway.Party.NextEntry:input_type -> kmsgateway.NextEntryRequest
+	38, // 53: kmsgateway.Party.AuditRead:input_type -> kmsgateway.AuditReadRequest
+	40, // 54: kmsgateway.Party.AuditWho:input_type -> kmsgateway.AuditWhoRequest
+	42, // 55: kmsgateway.Party.AuditRelay:input_type -> kmsgateway.AuditRelayRequest
+	10, // 56: kmsgateway.Party.SignShares:output_type -> kmsgateway.Answers
+	11, // 57: kmsgateway.Party.SignOutcomes:output_type -> kmsgateway.SubjectAnswers
+	10, // 58: kmsgateway.Party.SignUserShares:output_type -> kmsgateway.Answers
+	10, // 59: kmsgateway.Party.SignReadShares:output_type -> kmsgateway.Answers
+	11, // 60: kmsgateway.Party.DecryptSum:output_type -> kmsgateway.SubjectAnswers
+	10, // 61: kmsgateway.Party.SignTime:output_type -> kmsgateway.Answers
+	32, // 62: kmsgateway.Party.Describe:output_type -> kmsgateway.Description
+	34, // 63: kmsgateway.Party.SignCanary:output_type -> kmsgateway.SignCanaryReply
+	36, // 64: kmsgateway.Party.NextEntry:output_type -> kmsgateway.NextEntryReply
+	39, // 65: kmsgateway.Party.AuditRead:output_type -> kmsgateway.AuditReadReply
+	41, // 66: kmsgateway.Party.AuditWho:output_type -> kmsgateway.AuditWhoReply
+	43, // 67: kmsgateway.Party.AuditRelay:output_type -> kmsgateway.AuditRelayReply
+	56, // [56:68] is the sub-list for method output_type
+	44, // [44:56] is the sub-list for method input_type
+	44, // [44:44] is the sub-list for extension type_name
+	44, // [44:44] is the sub-list for extension extendee
+	0,  // [0:44] is the sub-list for field type_name
 }
 
 func init() { file_messages_wire_party_proto_init() }
@@ -3386,7 +3540,7 @@ func file_messages_wire_party_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_messages_wire_party_proto_rawDesc), len(file_messages_wire_party_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   45,
+			NumMessages:   47,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -27,6 +27,7 @@ const (
 	Party_SignUserShares_FullMethodName = "/kmsgateway.Party/SignUserShares"
 	Party_SignReadShares_FullMethodName = "/kmsgateway.Party/SignReadShares"
 	Party_DecryptSum_FullMethodName     = "/kmsgateway.Party/DecryptSum"
+	Party_SignTime_FullMethodName       = "/kmsgateway.Party/SignTime"
 	Party_Describe_FullMethodName       = "/kmsgateway.Party/Describe"
 	Party_SignCanary_FullMethodName     = "/kmsgateway.Party/SignCanary"
 	Party_NextEntry_FullMethodName      = "/kmsgateway.Party/NextEntry"
@@ -51,6 +52,8 @@ type PartyClient interface {
 	SignReadShares(ctx context.Context, in *SignReadSharesRequest, opts ...grpc.CallOption) (*Answers, error)
 	// DecryptSum returns the party's share in the decryption of the sum of a closed tally.
 	DecryptSum(ctx context.Context, in *DecryptSumRequest, opts ...grpc.CallOption) (*SubjectAnswers, error)
+	// SignTime returns the party's share of the key of a minute that has come.
+	SignTime(ctx context.Context, in *SignTimeRequest, opts ...grpc.CallOption) (*Answers, error)
 	// Describe returns the party's identity, keys and finalized height.
 	Describe(ctx context.Context, in *DescribeRequest, opts ...grpc.CallOption) (*Description, error)
 	// SignCanary proves that the party can sign with a key. It releases nothing.
@@ -118,6 +121,16 @@ func (c *partyClient) DecryptSum(ctx context.Context, in *DecryptSumRequest, opt
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(SubjectAnswers)
 	err := c.cc.Invoke(ctx, Party_DecryptSum_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *partyClient) SignTime(ctx context.Context, in *SignTimeRequest, opts ...grpc.CallOption) (*Answers, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(Answers)
+	err := c.cc.Invoke(ctx, Party_SignTime_FullMethodName, in, out, cOpts...)
 	if err != nil {
 		return nil, err
 	}
@@ -200,6 +213,8 @@ type PartyServer interface {
 	SignReadShares(context.Context, *SignReadSharesRequest) (*Answers, error)
 	// DecryptSum returns the party's share in the decryption of the sum of a closed tally.
 	DecryptSum(context.Context, *DecryptSumRequest) (*SubjectAnswers, error)
+	// SignTime returns the party's share of the key of a minute that has come.
+	SignTime(context.Context, *SignTimeRequest) (*Answers, error)
 	// Describe returns the party's identity, keys and finalized height.
 	Describe(context.Context, *DescribeRequest) (*Description, error)
 	// SignCanary proves that the party can sign with a key. It releases nothing.
@@ -237,6 +252,9 @@ func (UnimplementedPartyServer) SignReadShares(context.Context, *SignReadSharesR
 }
 func (UnimplementedPartyServer) DecryptSum(context.Context, *DecryptSumRequest) (*SubjectAnswers, error) {
 	return nil, status.Error(codes.Unimplemented, "method DecryptSum not implemented")
+}
+func (UnimplementedPartyServer) SignTime(context.Context, *SignTimeRequest) (*Answers, error) {
+	return nil, status.Error(codes.Unimplemented, "method SignTime not implemented")
 }
 func (UnimplementedPartyServer) Describe(context.Context, *DescribeRequest) (*Description, error) {
 	return nil, status.Error(codes.Unimplemented, "method Describe not implemented")
@@ -363,6 +381,24 @@ func _Party_DecryptSum_Handler(srv interface{}, ctx context.Context, dec func(in
 	}
 	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
 		return srv.(PartyServer).DecryptSum(ctx, req.(*DecryptSumRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Party_SignTime_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(SignTimeRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(PartyServer).SignTime(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Party_SignTime_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(PartyServer).SignTime(ctx, req.(*SignTimeRequest))
 	}
 	return interceptor(ctx, in, info, handler)
 }
@@ -501,6 +537,10 @@ var Party_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "DecryptSum",
 			Handler:    _Party_DecryptSum_Handler,
+		},
+		{
+			MethodName: "SignTime",
+			Handler:    _Party_SignTime_Handler,
 		},
 		{
 			MethodName: "Describe",

@@ -29,6 +29,7 @@ type chainReader interface {
 	Gateway() messages.Address
 	Final(context.Context) (messages.BlockRef, error)
 	RequestHistory(ctx context.Context, to messages.Height) ([]messages.Event, error)
+	BlockTime(context.Context, messages.Height) (uint64, error)
 }
 
 // Collect fills a folder for CheckFolder with all logs that the node has, and the requests of the
@@ -176,13 +177,32 @@ func (c *collection) collect(ctx context.Context) error {
 				requests.Requests[id] = 0 // it may have been settled after the logs were read
 			}
 		}
-		requests.Block = now.Block
+		requests.Block, requests.Saved = now.Block, time.Now().Unix()
+		if requests.BlockTimes, err = c.blockTimes(ctx, now.Block); err != nil {
+			return err
+		}
 		receipts, err := c.node.Receipts(ctx)
 		if err != nil {
 			return err
 		}
 		return c.save(requests, receipts)
 	}
+}
+
+// blockTimes reads the times of the blocks by which parties have released time keys, up to the final
+// one.
+func (c *collection) blockTimes(ctx context.Context, final messages.Height) (
+	times map[messages.Height]uint64, err error) {
+	times = map[messages.Height]uint64{}
+	for _, block := range c.compared.TimeBlocks() {
+		if block > final {
+			break
+		}
+		if times[block], err = c.chain.BlockTime(ctx, block); err != nil {
+			return nil, err
+		}
+	}
+	return times, nil
 }
 
 // save writes all but the logs themselves.
@@ -288,7 +308,9 @@ func (c *collection) readLog(ctx context.Context, log AuditLog) error {
 			if err != nil {
 				return nil // the comparison names the party
 			}
-			c.newest = max(c.newest, read.Statement.Block)
+			if read.Statement.Request.Number > 0 { // the chain must have that request
+				c.newest = max(c.newest, read.Statement.Block)
+			}
 			request, at := read.Statement.Request, time.Unix(read.Statement.Time, 0)
 			if began := max(read.Time.Unix(), at.Unix()); c.began[log.Name].IsZero() && began > 0 {
 				c.began[log.Name] = time.Unix(began, 0)

@@ -1,12 +1,14 @@
 package mirror
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
 	"maps"
+	"math"
 	"os"
 	"path/filepath"
 	"slices"
@@ -16,6 +18,7 @@ import (
 	"github.com/transparency-dev/tessera/client"
 
 	"kmsgateway/actors/audit"
+	"kmsgateway/crypto/dkg"
 	"kmsgateway/messages"
 	"kmsgateway/messages/atomicfile"
 )
@@ -45,6 +48,10 @@ type chainRequests struct {
 	// Skipped is how many of these were decrypted, but are in too few logs, which proves nothing: some
 	// parties had no log yet, or have not published what is new.
 	Skipped int `json:"skipped,omitempty"`
+	// BlockTimes has the times of the final blocks by which parties have released time keys, and Saved
+	// is when the folder was filled, both in Unix seconds.
+	BlockTimes map[messages.Height]uint64 `json:"block_times,omitempty"`
+	Saved      int64                      `json:"saved,omitempty"`
 
 	KeyLog
 }
@@ -114,6 +121,10 @@ func CheckFolder(ctx context.Context, folder string) (c Comparison, err error) {
 	for _, check := range checks {
 		check.log.Cosigned = check.cosigned(checks)
 	}
+	c.Faults = append(c.Faults, compared.Early(requests.BlockTimes, func(log string, n uint64) int64 {
+		at := slices.IndexFunc(checks, func(check logCheck) bool { return check.log.Name == log })
+		return checks[at].seen(n)
+	})...)
 	faults, unproven := compared.Faults(requests.Requests)
 	c.Faults, c.Unproven = append(c.Faults, faults...), append([]audit.Fault{}, unproven...)
 	if c.Verified = len(c.Faults) == 0; !c.Verified {
@@ -129,6 +140,7 @@ type logCheck struct {
 	folder     string
 	keys       audit.Keys
 	checkpoint []byte
+	anchors    []dkg.Anchor // by size
 }
 
 // run checks the log and adds its leaves to the comparison.
@@ -145,7 +157,8 @@ func (c *logCheck) run(ctx context.Context, to *audit.Comparison) error {
 	if NameOf(log.Party, c.keys) != log.Name {
 		return errors.New("its keys are those of another log")
 	}
-	of.Anchors = c.requests.anchorsOf(c.keys)
+	c.anchors = c.requests.anchorsOf(c.keys)
+	of.Anchors = c.anchors
 	copied := audit.NewCopy(of)
 	_, err = copied.Update(ctx, client.FileFetcher{Root: c.folder},
 		func(number uint64, leaf []byte) error {
@@ -162,6 +175,19 @@ func (c *logCheck) run(ctx context.Context, to *audit.Comparison) error {
 		}
 	}
 	return err
+}
+
+// seen returns by when others had a leaf at the latest, in Unix seconds: the reader who has filled
+// the folder, the witnesses, or the chain in an anchor. Their clocks may be wrong by clockSkew.
+func (c *logCheck) seen(leaf uint64) int64 {
+	seen := cmp.Or(c.requests.Saved, math.MaxInt64-clockSkew)
+	if !c.log.Cosigned.IsZero() {
+		seen = min(seen, c.log.Cosigned.Unix())
+	}
+	if at := slices.IndexFunc(c.anchors, func(a dkg.Anchor) bool { return a.Size > leaf }); at >= 0 {
+		seen = min(seen, int64(c.anchors[at].Time))
+	}
+	return seen + clockSkew
 }
 
 // cosigned returns when enough members of each newest committee had cosigned the log, zero if too

@@ -185,10 +185,10 @@ func (m *Mirror) update(ctx context.Context, log *mirrored, keys []byte, from pa
 	m.mu.Lock()
 	before, published := log.Fault, log.published
 	m.mu.Unlock()
-	late := ""
+	misdated := ""
 	changed, err := log.copy.update(ctx, keys, from, func(number uint64, leaf []byte) {
-		if late == "" && !published.IsZero() {
-			late = lateRelease(number, leaf, published)
+		if misdated == "" {
+			misdated = m.misdated(number, leaf, published)
 		}
 	})
 	if err != nil {
@@ -204,8 +204,8 @@ func (m *Mirror) update(ctx context.Context, log *mirrored, keys []byte, from pa
 	if before == "" && now.Fault != "" {
 		m.publish(ctx, now.Party, now.Fault)
 	}
-	if late != "" {
-		m.accuse(ctx, now.Party, late)
+	if misdated != "" {
+		m.accuse(ctx, now.Party, misdated)
 	}
 	return nil
 }

@@ -56,6 +56,9 @@ type Config struct {
 	// Show shows a party the checkpoint of a copy that its log does not follow. It may be nil.
 	Show func(ctx context.Context, party messages.PartyInfo, address string, copied []byte) error
 
+	// TimeJumps says that parties may release time keys early, as on a chain for development.
+	TimeJumps bool
+
 	Poll    time.Duration // 0 means 5 s
 	Publish messages.Publish
 	Clock   messages.Clock

@@ -80,13 +80,13 @@ func (t limitedTransport) RoundTrip(request *http.Request) (*http.Response, erro
 
 // Logs lists the logs that the node has.
 func (n *Node) Logs(ctx context.Context) (logs []AuditLog, err error) {
-	return logs, n.call(ctx, &n.http, http.MethodGet, "/audit", nil, &logs)
+	return logs, n.Get(ctx, "/audit", &logs)
 }
 
 // Receipts returns the shares without a leaf that the node has found. Nodes of older versions look
 // for none.
 func (n *Node) Receipts(ctx context.Context) (receipts []string, err error) {
-	err = n.call(ctx, &n.http, http.MethodGet, "/audit/receipts", nil, &receipts)
+	err = n.Get(ctx, "/audit/receipts", &receipts)
 	if errors.Is(err, problem.ErrNotFound) {
 		return []string{}, nil
 	}
@@ -95,7 +95,12 @@ func (n *Node) Receipts(ctx context.Context) (receipts []string, err error) {
 
 // Keys returns the keys that the gateway serves.
 func (n *Node) Keys(ctx context.Context) (keys messages.PublicKeys, err error) {
-	return keys, n.call(ctx, &n.http, http.MethodGet, "/v1/keys", nil, &keys)
+	return keys, n.Get(ctx, "/v1/keys", &keys)
+}
+
+// Get decodes the response for a path of the node's API.
+func (n *Node) Get(ctx context.Context, path string, into any) error {
+	return n.call(ctx, &n.http, http.MethodGet, path, nil, into)
 }
 
 // call makes a request and decodes the response. Errors of the node keep their code.

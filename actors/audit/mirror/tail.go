@@ -27,7 +27,8 @@ type Entry struct {
 	ToUser  bool                `json:"to_user"`          // to whom and what is not public
 	Request messages.RequestID  `json:"request,omitzero"` // of a release to everybody
 	Handles []messages.Handle   `json:"handles,omitempty"`
-	Notice  *audit.Notice       `json:"notice,omitempty"` // what the party says about its log instead
+	TimeKey messages.TimeKey    `json:"time_key,omitzero"` // if that was released
+	Notice  *audit.Notice       `json:"notice,omitempty"`  // what the party says about its log instead
 }
 
 // Tail passes the newest releases to use, and then each new one until ctx ends. party 0 means all.
@@ -89,7 +90,7 @@ func (n *Node) entries(ctx context.Context, of Entry, from uint64, use func(Entr
 		entry := of
 		entry.Leaf, entry.ToUser, entry.Notice = at, read.ToUser, read.Notice
 		entry.Request, entry.Handles = read.Statement.Request, read.Statement.Handles
-		entry.Time = time.Unix(read.Statement.Time, 0).UTC()
+		entry.Time, entry.TimeKey = time.Unix(read.Statement.Time, 0).UTC(), read.Statement.TimeKey
 		at++
 		if read.Time.IsZero() {
 			waiting = append(waiting, entry)

@@ -66,6 +66,14 @@ func DecryptSum(n int, party messages.PartyIndex) messages.DecryptSum {
 	return request
 }
 
+// SignTime returns the request for the n-th time key of letters.
+func SignTime(n int, party messages.PartyIndex) messages.SignTime {
+	ask := asked(n, party)
+	key := messages.TimeKey{Key: ask.Key, Time: messages.FirstTime + 60*uint64(n)}
+	ask.Request = key.Request(ask.Request.Chain)
+	return messages.SignTime{Ask: ask, TimeKey: key}
+}
+
 // Signed returns the answer to a request, with fake shares.
 func Signed(request messages.PartyRequest) messages.Signed {
 	ask := request.Asked()

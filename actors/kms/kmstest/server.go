@@ -61,6 +61,13 @@ func (s *Server) DecryptSum(
 	return messages.SubjectAnswersToWire(answers...), err
 }
 
+// SignTime implements wire.PartyServer.
+func (s *Server) SignTime(ctx context.Context, call *wire.SignTimeRequest) (*wire.Answers, error) {
+	request, malformed := messages.SignTimeFromWire(call.GetRequest())
+	answers, err := ask(ctx, s.Party, malformed, request)
+	return messages.AnswersToWire(answers...), err
+}
+
 // ask has the party answer the requests of a call.
 func ask[R messages.PartyRequest](
 	ctx context.Context, party *Party, malformed error, requests ...R,

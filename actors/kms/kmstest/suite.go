@@ -67,7 +67,7 @@ func suiteFull(t *testing.T, party *Party, client kms.Client) {
 
 func suiteTypes(t *testing.T, party *Party, client kms.Client) {
 	for n, request := range []messages.PartyRequest{SignShare(1, 3, 2), SignOutcomes(2, 3),
-		SignUserShares(3, 3), DecryptSum(4, 3), SignReadShares(5, 3)} {
+		SignUserShares(3, 3), DecryptSum(4, 3), SignReadShares(5, 3), SignTime(6, 3)} {
 		wantAnswers(t, client, request)
 		if got := party.Calls(); len(got) != n+1 || !reflect.DeepEqual(got[n].Requests,
 			[]messages.PartyRequest{request}) {
@@ -79,7 +79,7 @@ func suiteTypes(t *testing.T, party *Party, client kms.Client) {
 func suiteRefusals(t *testing.T, party *Party, client kms.Client) {
 	party.Fail(Refusing)
 	for _, requests := range [][]messages.PartyRequest{{SignShare(1, 3, 1), SignShare(2, 3, 1)},
-		{SignOutcomes(1, 3)}, {SignUserShares(1, 3)}, {DecryptSum(1, 3)}} {
+		{SignOutcomes(1, 3)}, {SignUserShares(1, 3)}, {DecryptSum(1, 3)}, {SignTime(1, 3)}} {
 		answers, err := client.Ask(withTimeout(t), requests...)
 		if err != nil || len(answers) != len(requests) {
 			t.Fatalf("got %+v, %v", answers, err)

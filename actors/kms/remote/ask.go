@@ -45,6 +45,12 @@ func Ask(
 		if status.Code(err) == codes.Unimplemented {
 			return tooOld(first.Ask, "decrypts no sums"), nil
 		}
+	case messages.SignTime:
+		reply, err = party.SignTime(ctx,
+			&wire.SignTimeRequest{Request: messages.SignTimeToWire(first)}, options...)
+		if status.Code(err) == codes.Unimplemented {
+			return tooOld(first.Ask, "has no time keys"), nil
+		}
 	}
 	kind, _, _ := requests[0].Wants()
 	switch {
