@@ -7,10 +7,12 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
+	"slices"
 	"strings"
 	"syscall"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"kmsgateway/messages"
 )
@@ -95,6 +97,29 @@ func Require(cmd *cobra.Command, flags ...string) {
 	for _, flag := range flags {
 		cobra.CheckErr(cmd.MarkFlagRequired(flag))
 	}
+}
+
+// SecondForm gives a command another form, which run executes. own are its flags, of which the first
+// selects it. It refuses the flags in other, and requires none of the first form.
+func SecondForm(
+	cmd *cobra.Command, own, other []string, run func(*cobra.Command) error,
+) *cobra.Command {
+	given := cmd.Flags().Changed
+	cmd.PreRunE = func(*cobra.Command, []string) error { // before cobra looks for required flags
+		if !given(own[0]) {
+			if at := slices.IndexFunc(own, given); at >= 0 {
+				return Usage(fmt.Errorf("--%s needs --%s", own[at], own[0]))
+			}
+			return nil
+		}
+		if at := slices.IndexFunc(other, given); at >= 0 {
+			return Usage(fmt.Errorf("use --%s or --%s, not both", own[0], other[at]))
+		}
+		cmd.Flags().VisitAll(func(f *pflag.Flag) { delete(f.Annotations, cobra.BashCompOneRequiredFlag) })
+		cmd.RunE = func(*cobra.Command, []string) error { return run(cmd) }
+		return nil
+	}
+	return cmd
 }
 
 // Malformed reports a flag with an invalid value.

@@ -70,7 +70,7 @@ func ExitStatus(err error) int {
 	case messages.CodeConflict:
 		return exitConflict
 	case messages.CodeOverloaded, messages.CodeDeadline, messages.CodeChainUnavailable,
-		messages.CodeShuttingDown, messages.CodeInWork:
+		messages.CodeShuttingDown, messages.CodeInWork, messages.CodeTooEarly:
 		return ExitTryAgain
 	case messages.CodeUnknownKey:
 		return ExitNotFound

@@ -3,6 +3,7 @@ package demo
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -12,6 +13,7 @@ import (
 	"github.com/ethereum/go-ethereum/crypto"
 
 	"kmsgateway/actors/audit/mirror"
+	"kmsgateway/bootstrap/api"
 	"kmsgateway/bootstrap/auditlog"
 	"kmsgateway/bootstrap/devnet"
 	"kmsgateway/bootstrap/keys"
@@ -100,6 +102,10 @@ func checkAuditLogs(ctx context.Context, t *testing.T, n *inProcessNetwork) {
 		t.Fatal(err)
 	}
 	defer node.Close()
+	minute := time.Now().Add(-time.Minute).Truncate(time.Minute).Unix() // whose key is in time
+	if err := node.Get(ctx, fmt.Sprintf("/v1/times/0/%d?key=%s", minute, n.key.Key), &api.TimeKey{}); err != nil {
+		t.Fatal(err)
+	}
 	var logged error
 	err = devnet.WaitFor(ctx, pollInterval, func() bool {
 		logs, err := node.Logs(ctx)

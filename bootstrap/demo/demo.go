@@ -157,10 +157,16 @@ func Run(ctx context.Context, options Options) (Report, error) {
 		return Report{}, err
 	}
 	report.Seconds = time.Since(started).Seconds()
-	if options.Stay != nil {
-		err = options.Stay(ctx, n.node.AdminAddr(), report)
+	if options.Stay == nil {
+		return report, nil
 	}
-	return report, err
+	page, stop, err := serveLetters(ctx, n.node.Addr())
+	if err != nil {
+		return report, err
+	}
+	defer stop()
+	n.logf("write a letter to the future at %s", page)
+	return report, options.Stay(ctx, n.node.AdminAddr(), report)
 }
 
 // measure runs the scenario and adds its CPU time; a load measures its own.

@@ -50,6 +50,7 @@ func TestNpmPackagesReadAPrivateMessage(t *testing.T) {
 	}
 	where["url"], where["rpc"] = belowPath(t, node), oneBlockOfLogs(t, n.chain.URL())
 	checkJourney(t, where, message)
+	checkLetters(t, n)
 }
 
 // checkJourney has a reader read a message with the npm package, and others fail.

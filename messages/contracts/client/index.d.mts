@@ -307,3 +307,36 @@ export function bytes(hex: string, length?: number, name?: string): Uint8Array;
 
 /** 0x and the hex digits of bytes. */
 export function hex(data: Iterable<number>): Hex;
+
+/** A message that is encrypted until a time, with all that is needed to open it then. None of it is secret. */
+export interface Letter {
+  /** Unix seconds of a whole minute. */
+  time: number;
+  mpk: Hex;
+  ciphertext: Hex;
+}
+
+/** Which key of a time is meant. Without `chainId` and `owner` it is that of letters, which outlast every chain. */
+export interface TimeLock {
+  /** The master public key: 96 bytes of hex. Read it from the registry once and pin it. */
+  mpk: string;
+  /** A whole minute: a Date, or Unix seconds. */
+  time: Date | number | bigint;
+  /** The chain whose blocks are the clock, for what a contract takes until that time. */
+  chainId?: number | bigint;
+  /** With `chainId`: the author. The 20 bytes are encrypted before the message, so that a copy names its true author. */
+  owner?: string;
+}
+
+/**
+ * Encrypts a message of any length so that everybody can read it from `time` on, and no one before. It calls nothing, and
+ * needs neither wallet nor contract. It refuses a time that has passed, is no whole minute, or lies more than 100 years ahead.
+ */
+export function encryptUntil(lock: TimeLock & { message: Uint8Array }): Letter;
+
+/**
+ * The message of a ciphertext of encryptUntil or `gateway encrypt --until`. `url` is any node, which need not be trusted:
+ * its key is verified. Before the time is final on the chain, the error is Refused with the code TOO_EARLY. With `wait`, the
+ * key is awaited for so many seconds.
+ */
+export function decryptAfter(letter: TimeLock & { url: string | URL; ciphertext: string; wait?: number }): Promise<Uint8Array>;

@@ -9,3 +9,4 @@ export { outcomeOf, progressOf } from './outcome.mjs';
 export { explainPermit } from './permit.mjs';
 export { registrationOf } from './registration.mjs';
 export { openSession, preparePermit, sessionFrom } from './session.mjs';
+export { decryptAfter, encryptUntil } from './time.mjs';

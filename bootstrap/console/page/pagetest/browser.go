@@ -157,6 +157,18 @@ func (b *Browser) Show(url string, width int, scheme string) {
 	b.Await("document.readyState === 'complete'")
 }
 
+// Follow runs a JavaScript statement that leads to another page, and waits until that has loaded.
+func (b *Browser) Follow(statement string) {
+	b.t.Helper()
+	b.call("Page.enable", nil, nil)
+	b.Eval("setTimeout(() => { " + statement + " })") // after the answer, which skips events
+	for event := (struct{ Method string }{}); event.Method != "Page.loadEventFired"; {
+		if err := b.conn.ReadJSON(&event); err != nil {
+			b.t.Fatalf("%.80s: %v", statement, err)
+		}
+	}
+}
+
 func (b *Browser) size(width, height int, scale float64) {
 	b.t.Helper()
 	b.call("Emulation.setDeviceMetricsOverride", map[string]any{"width": width, "height": height,
