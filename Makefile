@@ -157,7 +157,7 @@ soak: ## ten minutes of RATE (80) requests a second: latency, CPU, memory, disk 
 bench: ## all benchmarks; networks of 1, 3 and 5 nodes; a result's cost beside SSV, charon and drand
 	go test -run '^$$' -bench . -benchmem ./{crypto,messages,actors,cluster}/...
 	go test -tags placement -run '^$$' -bench . .tools/placement/*.go
-	$(VERIFYING) -timeout 30m -run 'NodesCompared|ConsoleCost|ScrapeCost' ./bootstrap/demo
+	$(VERIFYING) -timeout 30m -run 'NodesCompared|TimeKeysMeasured|ConsoleCost|ScrapeCost' ./bootstrap/demo
 	for t in '2 -parties 3' '9 -parties 13'; do go -C .tools/peers run . -threshold $$t; done
 
 generate: $(MODULES) ## write the generated files: protobuf, ABI, bindings, vectors

@@ -28,6 +28,7 @@ type loadResult struct {
 	settled float64 // from the first request to the last settlement
 	median  time.Duration
 	slowest time.Duration // 95th percentile
+	p99     time.Duration
 }
 
 // TestNodesCompared prints throughput, latency and memory of 1, 3 and 5 nodes under the same load.
@@ -85,6 +86,7 @@ func (u *traffic) serve(ctx context.Context, t *testing.T, requests int, every t
 	}
 	slices.Sort(took)
 	return loadResult{median: took[len(took)/2], slowest: took[len(took)*95/100],
+		p99:     took[len(took)*99/100],
 		offered: float64(requests) / lastAsked.Sub(started).Seconds(),
 		settled: float64(len(took)) / end.Sub(started).Seconds()}
 }

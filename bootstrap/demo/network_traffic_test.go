@@ -1,6 +1,7 @@
 package demo
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math/big"
@@ -43,7 +44,7 @@ func startNetworkWith(t *testing.T, options devnet.Options, change func(testNetw
 	ctx, cancel := context.WithTimeout(t.Context(), networkTimeout)
 	t.Cleanup(cancel)
 	options.Data, options.Binary = t.TempDir(), builtProgram(t)
-	options.Period, options.Progress = blockInterval, t.Output()
+	options.Period, options.Progress = cmp.Or(options.Period, blockInterval), t.Output()
 	start := time.Now()
 	network := testNetwork{must(devnet.Prepare(options))(t)}
 	change(network)
