@@ -10,8 +10,8 @@ import (
 	"kmsgateway/messages"
 )
 
-// timeKeyIdle is longer than an attempt to make a time key. It is short, since strangers cause these
-// actors.
+// timeKeyIdle is longer than an attempt to make a time key. It is short, since strangers cause
+// these actors.
 const timeKeyIdle = 15 * time.Second
 
 // TimeKeyKind returns the kind of the actors that make time keys. Each lives on the node that is

@@ -132,7 +132,7 @@ func TestPartiesAreNotAskedForWhatTheyRefuse(t *testing.T) {
 		}
 		for minute := range uint64(1000) {
 			n.code(at(final + 60*(1+minute)))
-			time.Sleep(time.Millisecond)
+			<-time.After(time.Millisecond) // virtual time
 		}
 		if n.attempts.Load() > 0 || n.reads.Load() > 11 {
 			n.t.Errorf("%d attempts, %d reads of the chain in a second", n.attempts.Load(), n.reads.Load())
@@ -150,7 +150,7 @@ func TestFloodOfOldMinutes(t *testing.T) {
 					n.t.Error(code)
 				}
 			})
-			time.Sleep(time.Millisecond)
+			<-time.After(time.Millisecond) // virtual time
 		}
 		if code := n.code(at(final)); code != "" {
 			n.t.Errorf("the newest key: %s", code)

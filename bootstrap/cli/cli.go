@@ -99,8 +99,8 @@ func Require(cmd *cobra.Command, flags ...string) {
 	}
 }
 
-// SecondForm gives a command another form, which run executes. own are its flags, of which the first
-// selects it. It refuses the flags in other, and requires none of the first form.
+// SecondForm gives a command another form, which run executes. own are its flags, of which the
+// first selects it. It refuses the flags in other, and requires none of the first form.
 func SecondForm(
 	cmd *cobra.Command, own, other []string, run func(*cobra.Command) error,
 ) *cobra.Command {

@@ -45,7 +45,7 @@ func (c *timeKeyCaller) flood() (stop func() map[int]int) {
 	statuses, minutes := map[int]int{}, uint64(time.Now().Unix()-messages.FirstTime)/60-60
 	calls.Go(func() {
 		for turn, began := 0, time.Now(); ctx.Err() == nil; turn++ {
-			time.Sleep(time.Until(began.Add(time.Duration(turn/10) * 10 * time.Millisecond)))
+			<-time.After(time.Until(began.Add(time.Duration(turn/10) * 10 * time.Millisecond)))
 			calls.Go(func() {
 				status := c.get(turn, messages.FirstTime+60*rand.Uint64N(minutes))
 				mutex.Lock()

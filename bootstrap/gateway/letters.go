@@ -106,8 +106,9 @@ func letterText(cmd *cobra.Command) (text []byte, err error) {
 
 // opensLetters adds the flag --letter to gateway decrypt.
 func opensLetters(decrypt *cobra.Command) *cobra.Command {
-	decrypt.Long += "\n\nWith --letter it opens a letter of gateway encrypt --until instead, and prints " +
-		"its message. Any node has the key from that time on, and need not be trusted. Exits 75 before."
+	decrypt.Long += "\n\nWith --letter it opens a letter of gateway encrypt --until instead, and " +
+		"prints its message. Any node has the key from that time on, and need not be trusted. Exits " +
+		"75 before."
 	decrypt.Example = "  gateway decrypt --letter letter.json"
 	var path, address string
 	decrypt.Flags().StringVar(&path, "letter", "", "file with a letter to open; - is standard input")

@@ -189,8 +189,8 @@ func (c *collection) collect(ctx context.Context) error {
 	}
 }
 
-// blockTimes reads the times of the blocks by which parties have released time keys, up to the final
-// one.
+// blockTimes reads the times of the blocks by which parties have released time keys, up to the
+// final one.
 func (c *collection) blockTimes(ctx context.Context, final messages.Height) (
 	times map[messages.Height]uint64, err error) {
 	times = map[messages.Height]uint64{}
