@@ -66,8 +66,8 @@ func simCommand() *cobra.Command {
 	list.RunE = func(cmd *cobra.Command, _ []string) error {
 		return simulate(cmd, form, "--list")
 	}
-	sim.AddCommand(list, simRunCommand(), simRequestCommand(), simCompareCommand(),
-		simPlotCommand())
+	sim.AddCommand(list, simRunCommand(), simReplayCommand(), simRequestCommand(),
+		simCompareCommand(), simPlotCommand())
 	return sim
 }
 
@@ -98,6 +98,23 @@ func simRunCommand() *cobra.Command {
 		return simulate(cmd, form, options...)
 	}
 	return run
+}
+
+// simReplayCommand repeats a run.
+func simReplayCommand() *cobra.Command {
+	replay := &cobra.Command{
+		Use:   "replay RUN",
+		Short: "Repeat a run exactly, and print its faults and facts up to an event",
+		Long: "RUN is the folder of the run's report. Exits 1 if the replay has another trace hash, " +
+			"as after a change of the code, and names the first event that differs.",
+		Args: cli.Exactly(1),
+	}
+	until := replay.Flags().String("until", "", "the last event: the number of a line in "+
+		"history.jsonl, a time such as 12.5s, or the first fact with a name such as party_blamed")
+	replay.RunE = func(cmd *cobra.Command, args []string) error {
+		return runSimulator(cmd, cmd.OutOrStdout(), "--replay", args[0], "--until", *until)
+	}
+	return replay
 }
 
 // simCompareCommand compares two runs or sweeps.

@@ -4,6 +4,7 @@
 //
 //	gateway-sim --list | --schema
 //	gateway-sim --scenario NAME|FILE --seed N | --seeds A..B [--out DIR] [-o json]
+//	gateway-sim --replay DIR [--until EVENT]
 //	gateway-sim --request ID --report DIR
 //	gateway-sim --compare DIR --with DIR [-o json]
 //	gateway-sim --plot DIR REPORT..
@@ -138,6 +139,8 @@ func newFlags(o *options, progress io.Writer) *flag.FlagSet {
 	flags.BoolVar(&o.schema, "schema", false, "print the JSON Schema of a scenario file")
 	flags.StringVar(&o.request, "request", "", "print what happened to a request, as JSON")
 	flags.StringVar(&o.of, "report", "", "folder of the run with this request")
+	flags.StringVar(&o.replay, "replay", "", "folder of a run to repeat and tell")
+	flags.StringVar(&o.until, "until", "", "the last event to tell: its number, name or time")
 	flags.StringVar(&o.compare, "compare", "", "folder of a run or sweep to compare")
 	flags.StringVar(&o.with, "with", "", "folder of the other one")
 	flags.StringVar(&o.plot, "plot", "", "folder for plots of the runs and sweeps in the arguments")

@@ -21,6 +21,7 @@ type options struct {
 	list, schema, json              bool
 	named, seed, seeds, output, out string
 	request, of                     string // a request, and the run that has it
+	replay, until                   string // a run, and the last event of its story
 	compare, with                   string // folders
 	revision                        string // that the program must have
 	plot                            string // folder for plots of the reports
@@ -58,6 +59,11 @@ func parse(args []string, progress io.Writer) (o options, err error) {
 	}
 	if o.latencies != "" || o.list || o.schema || o.request != "" || o.compare != "" || o.plot != "" {
 		return o, nil
+	}
+	if o.replay != "" {
+		if err := o.ofRun(o.replay); err != nil {
+			return o, err
+		}
 	}
 	if o.named == "" {
 		return o, errors.New("--scenario is missing; --list shows the built-in ones")

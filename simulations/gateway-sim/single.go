@@ -17,13 +17,18 @@ import (
 // exits with 0 or 1 only. Therefore the test function writes the report and exits with the right
 // status.
 func single(o options, out, progress io.Writer) int {
+	finish := conclude
+	if o.replay != "" {
+		finish = tell
+	}
 	os.Args = os.Args[:1] // package testing would parse the flags
 	testing.Main(func(string, string) (bool, error) { return true, nil },
 		[]testing.InternalTest{{Name: o.scenario.Name, F: func(t *testing.T) {
 			var history simulator.History
 			var err error
+			seedBubble(o.first)
 			synctest.Test(t, func(*testing.T) { history, err = simulator.Run(o.first, o.plan) })
-			os.Exit(conclude(o, history, err, out, progress))
+			os.Exit(finish(o, history, err, out, progress))
 		}}}, nil, nil)
 	return report.ExitFailed // testing.Main does not return
 }
@@ -35,7 +40,7 @@ func conclude(o options, history simulator.History, err error, out, progress io.
 		return report.ExitFailed
 	}
 	result, err := report.Write(o.out, report.Run{Scenario: o.scenario, Named: o.named,
-		Seed: o.first, Revision: revision, History: history})
+		Seed: o.first, Revision: revision, Deterministic: deterministic, History: history})
 	if err != nil {
 		fmt.Fprintf(progress, "gateway-sim: seed %d: %v\n", o.first, err)
 		return report.ExitFailed

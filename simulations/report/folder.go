@@ -25,6 +25,11 @@ func Write(dir string, run Run) (Result, error) {
 	if err != nil {
 		return result, err
 	}
+	facts, hash, err := traceOf(run.History)
+	if err != nil {
+		return result, err
+	}
+	result.TraceHash = hash
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return result, fmt.Errorf("make report folder: %w", err)
 	}
@@ -34,7 +39,7 @@ func Write(dir string, run Run) (Result, error) {
 	}{
 		{"scenario.yaml", func(out io.Writer) error { return whole(out, resolved) }},
 		{"run.json", func(out io.Writer) error { return writeJSON(out, result) }},
-		{"history.jsonl", func(out io.Writer) error { return writeFacts(out, run.History) }},
+		{"history.jsonl", func(out io.Writer) error { return whole(out, facts) }},
 		{"requests.csv", func(out io.Writer) error {
 			return writeRequests(out, run.History.Began, rows)
 		}},

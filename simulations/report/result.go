@@ -27,6 +27,8 @@ type Run struct {
 	Seed     uint64
 	Revision string // of the program
 	History  simulator.History
+	// Deterministic tells whether the program repeats a seed exactly.
+	Deterministic bool
 }
 
 // replay returns the command that runs a seed again. With another revision it refuses to run.
@@ -45,10 +47,12 @@ type Result struct {
 	Revision string `json:"revision"`
 	Go       string `json:"go"`
 	// Deterministic tells whether the seed alone reproduces the run exactly.
-	Deterministic bool   `json:"deterministic"`
-	Executor      string `json:"executor"`
-	Exit          int    `json:"exit"`
-	Outcome       string `json:"outcome"` // held, broken or inconclusive
+	Deterministic bool `json:"deterministic"`
+	// TraceHash is the SHA-256 of history.jsonl, requests.csv and the digests of the ledgers.
+	TraceHash string `json:"trace_hash"`
+	Executor  string `json:"executor"`
+	Exit      int    `json:"exit"`
+	Outcome   string `json:"outcome"` // held, broken or inconclusive
 	// Reasons says why the outcome is not held, one line for each invariant, limit and error.
 	Reasons []Reason `json:"reasons"`
 
@@ -88,7 +92,7 @@ func resultOf(run Run) Result {
 	result := Result{Scenario: run.Scenario.Name, Seed: run.Seed, Revision: run.Revision,
 		Go: runtime.Version(), Executor: "virtual time", Requests: len(rows), Facts: len(h.Facts),
 		Errors: append([]string{}, h.Errors...), Faults: []faultSpan{},
-		Virtual: h.Ended.Sub(h.Began).Seconds()}
+		Deterministic: run.Deterministic, Virtual: h.Ended.Sub(h.Began).Seconds()}
 	var took []float64
 	for _, row := range rows {
 		switch row.outcome {

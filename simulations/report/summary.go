@@ -28,7 +28,9 @@ func writeSummary(out io.Writer, run Run, r Result) error {
 	}
 	fmt.Fprintf(&b, "%.1f s of virtual time, revision %s, %s. Run it again: `%s`\n", r.Virtual,
 		cell(r.Revision), r.Go, replay(run.Named, run.Seed, run.Revision))
-	if !r.Deterministic {
+	if r.Deterministic {
+		fmt.Fprintf(&b, "(trace hash %s)\n", r.TraceHash)
+	} else {
 		b.WriteString("(deterministic: false, so the seed gives the same faults and random numbers, " +
 			"not the same order of goroutines)\n")
 	}

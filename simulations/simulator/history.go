@@ -6,6 +6,7 @@ import (
 	"encoding/binary"
 	"reflect"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -47,6 +48,7 @@ type History struct {
 type HostFact struct {
 	Host string
 	Fact messages.Fact
+	At   time.Time // of its publication; the fact has the time of its host's clock
 }
 
 // SubmittedRequest is a user's request when it entered the chain's pool, or a tally when it closed.
@@ -80,7 +82,9 @@ type Entry struct {
 
 // recorder collects the history while the run lasts.
 type recorder struct {
-	mu        sync.Mutex // guards all fields
+	dir string // of the run's files; facts do not name it, because each run has another
+
+	mu        sync.Mutex // guards the fields below
 	facts     []HostFact
 	submitted []SubmittedRequest
 	votes     map[messages.Hash]vote // by transaction
@@ -92,9 +96,10 @@ type recorder struct {
 // publisher returns the messages.Publish of a host.
 func (r *recorder) publisher(host string) messages.Publish {
 	return func(_ context.Context, fact messages.Fact) {
+		fact.Detail = strings.ReplaceAll(fact.Detail, r.dir, ".")
 		r.mu.Lock()
 		defer r.mu.Unlock()
-		r.facts = append(r.facts, HostFact{host, fact})
+		r.facts = append(r.facts, HostFact{host, fact, time.Now()})
 	}
 }
 

@@ -102,8 +102,9 @@ func New(dir string, seed uint64, plan Plan) (*simulation, error) {
 		key[i] = byte(seed >> (8 * (i % 8)))
 	}
 	s := &simulation{seed: seed, plan: plan, dir: dir,
-		entropy: &lockedReader{from: rand.NewChaCha8(key)},
-		random:  rand.New(rand.NewPCG(seed, seed)), history: &recorder{votes: map[messages.Hash]vote{}},
+		entropy:   &lockedReader{from: rand.NewChaCha8(key)},
+		random:    rand.New(rand.NewPCG(seed, seed)),
+		history:   &recorder{dir: dir, votes: map[messages.Hash]vote{}},
 		endpoints: map[string]*endpoint{}, regions: map[string]messages.Region{},
 		holds: map[string]int{}}
 	s.registered.Store(new([]actors.RegisteredKey))

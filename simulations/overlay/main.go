@@ -1,0 +1,61 @@
+// Command overlay builds the deterministic simulator. It edits copies of a few files of the
+// installed Go, and has the compiler read these in place of the originals. Each edit must fit
+// exactly once, so a Go in which one of these places has changed is refused.
+//
+//	go run ./simulations/overlay -- ARGUMENTS OF GO BUILD
+//
+// The program gets the build tag replay. simulations/DESIGN.md explains the edits.
+package main
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+)
+
+func main() {
+	flag.Parse()
+	if err := build(overlay{}, flag.Args()...); err != nil {
+		fmt.Fprintln(os.Stderr, "overlay:", err)
+		os.Exit(1)
+	}
+}
+
+// build runs `go build` with these files and the deterministic runtime.
+func build(files overlay, arguments ...string) (err error) {
+	env, err := exec.Command("go", "env", "GOVERSION", "GOROOT").Output()
+	if err != nil {
+		return fmt.Errorf("find Go: %w", err)
+	}
+	version, installed, _ := strings.Cut(strings.TrimSpace(string(env)), "\n")
+	dir, err := os.MkdirTemp("", "gateway-overlay-")
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
+
+	// A Go that GOTOOLCHAIN has fetched is in the module cache, where overlays are forbidden.
+	root := filepath.Join(dir, "go")
+	if err := os.Symlink(installed, root); err != nil {
+		return err
+	}
+	files[filepath.Join(root, "src", "runtime", "replay.go")] = replayFile
+	if err := files.apply(filepath.Join(root, "src"), runtimeEdits()); err != nil {
+		return fmt.Errorf("%s does not fit: %w; `make sim-bin REPLAY=no` builds a simulator whose "+
+			"runs do not repeat exactly", version, err)
+	}
+	list, err := files.write(dir)
+	if err != nil {
+		return err
+	}
+	// Without -trimpath the name of the link would be in the keys of the build cache.
+	compile := exec.Command(filepath.Join(root, "bin", "go"),
+		append([]string{"build", "-trimpath", "-tags", "replay", "-overlay", list}, arguments...)...)
+	compile.Env = append(os.Environ(), "GOROOT="+root, "GOTOOLCHAIN=local")
+	compile.Stdout, compile.Stderr = os.Stdout, os.Stderr
+	return compile.Run()
+}
