@@ -40,6 +40,12 @@ sim: build sim-bin ## SEEDS (10) runs of each built-in scenario, or of SCENARIO,
 	for name in $(or $(SCENARIO),$$(.build/gateway sim list | awk '{print $$1}')); do \
 		.build/gateway sim run "$$name" --seeds $(or $(SEEDS),10); done
 
+seeds: sim-bin ## SEEDS (1000) runs in all, over the built-in scenarios; goes on after an interruption
+	names=($$(.build/gateway-sim --list | cut -d ' ' -f 1)); left=$(or $(SEEDS),1000); status=0; \
+	for i in $${!names[@]}; do count=$$(( (left + $${#names[@]} - i - 1) / ($${#names[@]} - i) )); left=$$((left - count)); \
+		((count == 0)) || .build/gateway-sim --scenario $${names[i]} --seeds $$count --brief --out .build/seeds/$${names[i]} || status=1; \
+	done; exit $$status
+
 latencies: sim-bin ## simulations/LATENCIES.md: each built-in scenario with keys of three sizes; 2.5 minutes of CPU
 	.build/gateway-sim --latencies simulations/LATENCIES.md --out .build/latencies
 

@@ -66,8 +66,8 @@ func simCommand() *cobra.Command {
 	list.RunE = func(cmd *cobra.Command, _ []string) error {
 		return simulate(cmd, form, "--list")
 	}
-	sim.AddCommand(list, simRunCommand(), simReplayCommand(), simRequestCommand(),
-		simCompareCommand(), simPlotCommand())
+	sim.AddCommand(list, simRunCommand(), simReplayCommand(), simShrinkCommand(),
+		simRequestCommand(), simCompareCommand(), simPlotCommand())
 	return sim
 }
 
@@ -78,7 +78,8 @@ func simRunCommand() *cobra.Command {
 		Long: "Runs the code of nodes and parties and a chain in virtual time with the faults of a " +
 			"scenario, checks the invariants and writes a report: run.json, summary.md, requests.csv, " +
 			"history.jsonl, timeline.html. Exits 0 if all invariants and the scenario's own limits " +
-			"hold, 10 if one is broken, 11 if one could not be checked.",
+			"hold, 10 if one is broken, 11 if one could not be checked. After an interruption, the " +
+			"same command goes on with the seeds that are left.",
 		Args: cli.Exactly(1),
 	}
 	flags := run.Flags()
@@ -115,6 +116,22 @@ func simReplayCommand() *cobra.Command {
 		return runSimulator(cmd, cmd.OutOrStdout(), "--replay", args[0], "--until", *until)
 	}
 	return replay
+}
+
+// simShrinkCommand reduces a failure to its causes.
+func simShrinkCommand() *cobra.Command {
+	shrink := &cobra.Command{
+		Use:   "shrink RUN",
+		Short: "Find the smallest scenario that breaks the same invariant or limit as a run",
+		Long: "RUN is the folder of the run's report. Removes faults, nodes, parties and requests for " +
+			"as long as the failure stays. Writes a scenario file whose comment tells the causes.",
+		Args: cli.Exactly(1),
+	}
+	out := shrink.Flags().String("out", "", "the scenario file; default RUN/shrunk.yaml")
+	shrink.RunE = func(cmd *cobra.Command, args []string) error {
+		return runSimulator(cmd, cmd.OutOrStdout(), "--shrink", args[0], "--out", *out)
+	}
+	return shrink
 }
 
 // simCompareCommand compares two runs or sweeps.

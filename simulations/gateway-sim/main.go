@@ -3,8 +3,9 @@
 // must not import.
 //
 //	gateway-sim --list | --schema
-//	gateway-sim --scenario NAME|FILE --seed N | --seeds A..B [--out DIR] [-o json]
+//	gateway-sim --scenario NAME|FILE --seed N | --seeds A..B [--brief] [--out DIR] [-o json]
 //	gateway-sim --replay DIR [--until EVENT]
+//	gateway-sim --shrink DIR [--out FILE]
 //	gateway-sim --request ID --report DIR
 //	gateway-sim --compare DIR --with DIR [-o json]
 //	gateway-sim --plot DIR REPORT..
@@ -58,6 +59,8 @@ func run(args []string, out, progress io.Writer) int {
 		err = report.Plot(o.plot, o.reports)
 	case o.latencies != "":
 		err = latencies(o, progress)
+	case o.shrink != "":
+		return shrink(o, out, progress)
 	case o.seeds != "":
 		return sweep(o, out, progress)
 	default:
@@ -141,6 +144,8 @@ func newFlags(o *options, progress io.Writer) *flag.FlagSet {
 	flags.StringVar(&o.of, "report", "", "folder of the run with this request")
 	flags.StringVar(&o.replay, "replay", "", "folder of a run to repeat and tell")
 	flags.StringVar(&o.until, "until", "", "the last event to tell: its number, name or time")
+	flags.StringVar(&o.shrink, "shrink", "", "folder of a run in which something is broken")
+	flags.BoolVar(&o.brief, "brief", false, "keep no history and timeline of seeds that held")
 	flags.StringVar(&o.compare, "compare", "", "folder of a run or sweep to compare")
 	flags.StringVar(&o.with, "with", "", "folder of the other one")
 	flags.StringVar(&o.plot, "plot", "", "folder for plots of the runs and sweeps in the arguments")

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -18,10 +19,11 @@ const maxSeeds = 100_000
 
 // options is a parsed command line.
 type options struct {
-	list, schema, json              bool
+	list, schema, json, brief       bool
 	named, seed, seeds, output, out string
 	request, of                     string // a request, and the run that has it
 	replay, until                   string // a run, and the last event of its story
+	shrink                          string // a run
 	compare, with                   string // folders
 	revision                        string // that the program must have
 	plot                            string // folder for plots of the reports
@@ -60,8 +62,11 @@ func parse(args []string, progress io.Writer) (o options, err error) {
 	if o.latencies != "" || o.list || o.schema || o.request != "" || o.compare != "" || o.plot != "" {
 		return o, nil
 	}
-	if o.replay != "" {
-		if err := o.ofRun(o.replay); err != nil {
+	if o.shrink != "" {
+		o.out = cmp.Or(o.out, filepath.Join(o.shrink, "shrunk.yaml"))
+	}
+	if dir := cmp.Or(o.replay, o.shrink); dir != "" {
+		if err := o.ofRun(dir); err != nil {
 			return o, err
 		}
 	}

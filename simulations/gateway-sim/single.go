@@ -13,22 +13,27 @@ import (
 	"kmsgateway/simulations/simulator"
 )
 
-// single runs one seed and exits. A synctest bubble needs testing.Main, which does not return and
-// exits with 0 or 1 only. Therefore the test function writes the report and exits with the right
-// status.
+// single runs one seed and exits.
 func single(o options, out, progress io.Writer) int {
-	finish := conclude
-	if o.replay != "" {
-		finish = tell
-	}
+	return inBubble(o.first, o.plan, func(history simulator.History, err error) int {
+		if o.replay != "" {
+			return tell(o, history, err, out, progress)
+		}
+		return conclude(o, history, err, out, progress)
+	})
+}
+
+// inBubble runs a plan, and exits with the status that finish returns. A synctest bubble needs
+// testing.Main, which does not return and exits with 0 or 1 only.
+func inBubble(seed uint64, plan simulator.Plan, finish func(simulator.History, error) int) int {
 	os.Args = os.Args[:1] // package testing would parse the flags
 	testing.Main(func(string, string) (bool, error) { return true, nil },
-		[]testing.InternalTest{{Name: o.scenario.Name, F: func(t *testing.T) {
+		[]testing.InternalTest{{Name: "simulation", F: func(t *testing.T) {
 			var history simulator.History
 			var err error
-			seedBubble(o.first)
-			synctest.Test(t, func(*testing.T) { history, err = simulator.Run(o.first, o.plan) })
-			os.Exit(finish(o, history, err, out, progress))
+			seedBubble(seed)
+			synctest.Test(t, func(*testing.T) { history, err = simulator.Run(seed, plan) })
+			os.Exit(finish(history, err))
 		}}}, nil, nil)
 	return report.ExitFailed // testing.Main does not return
 }

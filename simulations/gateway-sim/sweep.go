@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"context"
+	"crypto/sha256"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -10,6 +11,7 @@ import (
 	"os"
 	"os/exec"
 	"os/signal"
+	"path/filepath"
 	"strconv"
 	"strings"
 	"sync"
@@ -17,6 +19,7 @@ import (
 	"time"
 
 	"kmsgateway/simulations/report"
+	"kmsgateway/simulations/scenario"
 )
 
 const (
@@ -59,6 +62,10 @@ func runSeeds(ctx context.Context, o options, progress io.Writer) ([]report.Seed
 	if err != nil {
 		return nil, fmt.Errorf("find this program: %w", err)
 	}
+	stamp, err := stampOf(program, o.named)
+	if err != nil {
+		return nil, err
+	}
 	rows := make([]report.SeedRow, o.last-o.first+1)
 	var running sync.WaitGroup
 	var printing sync.Mutex
@@ -66,22 +73,68 @@ func runSeeds(ctx context.Context, o options, progress io.Writer) ([]report.Seed
 	for range parallelSeeds {
 		running.Go(func() {
 			for i := range next {
-				rows[i] = runSeed(ctx, program, o, o.first+uint64(i))
+				rows[i] = resumeSeed(ctx, program, stamp, o, o.first+uint64(i))
+				if ctx.Err() != nil {
+					continue
+				}
 				printing.Lock()
 				fmt.Fprintln(progress, rows[i])
 				printing.Unlock()
 			}
 		})
 	}
-	for i := range rows {
+	for i := 0; i < len(rows) && ctx.Err() == nil; i++ {
 		next <- i
 	}
 	close(next)
 	running.Wait()
 	if ctx.Err() != nil {
-		return nil, errors.New("interrupted")
+		return nil, errors.New("interrupted: the same command goes on with the seeds that are left")
 	}
 	return rows, nil
+}
+
+// stampOf returns a hash of a program and a scenario, which decide the result of a seed.
+func stampOf(program, named string) ([]byte, error) {
+	s, err := scenario.Read(named)
+	if err != nil {
+		return nil, err
+	}
+	text, err := s.YAML()
+	if err != nil {
+		return nil, err
+	}
+	code, err := os.ReadFile(program)
+	if err != nil {
+		return nil, fmt.Errorf("read this program: %w", err)
+	}
+	return fmt.Appendf(nil, "%x %x\n", sha256.Sum256(code), sha256.Sum256(text)), nil
+}
+
+// resumeSeed runs a seed, unless an earlier sweep with the same stamp has finished it.
+func resumeSeed(
+	ctx context.Context, program string, stamp []byte, o options, seed uint64,
+) report.SeedRow {
+	dir := report.SeedFolder(o.out, seed)
+	finished := filepath.Join(dir, ".finished")
+	if found, _ := os.ReadFile(finished); bytes.Equal(found, stamp) {
+		if result, err := report.ReadResult(dir); err == nil {
+			return report.SeedRow{Seed: seed, Result: result}
+		}
+	}
+	row := runSeed(ctx, program, o, seed)
+	if row.Failed != "" {
+		return row
+	}
+	err := os.WriteFile(finished, stamp, 0o644)
+	if o.brief && row.Result.Exit == report.ExitHeld {
+		err = errors.Join(err, os.Remove(filepath.Join(dir, "history.jsonl")),
+			os.Remove(filepath.Join(dir, "timeline.html")))
+	}
+	if err != nil {
+		row.Failed = fmt.Sprintf("finish the report: %v", err)
+	}
+	return row
 }
 
 // runSeed runs one seed in its own process, because a run exits in its bubble. It reads the report.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"kmsgateway/crypto/threshold"
 	"kmsgateway/messages"
@@ -54,6 +55,9 @@ func (s Scenario) check() *problem {
 	if s.Chain.Safe > s.Chain.Finalized {
 		return invalid("chain.safe", "a block cannot be finalized before it is safe")
 	}
+	if p := s.checkDraws(); p != nil {
+		return p
+	}
 	if p := s.checkTallies(); p != nil {
 		return p
 	}
@@ -73,6 +77,20 @@ func (s Scenario) check() *problem {
 		}
 	}
 	return nil
+}
+
+// checkDraws refuses a distribution that would always give the same value.
+func (s Scenario) checkDraws() *problem {
+	switch d := s.Draws; {
+	case d.Handles != simulator.Fixed && s.Load.Handles == 1:
+		return invalid("draws.handles", "a request has at least 1 handle: set load.handles to more")
+	case d.Blocks != simulator.Fixed && s.Chain.Period == time.Second:
+		return invalid("draws.blocks", "blocks are at least 1s apart: set chain.period to more")
+	case d.Faults != simulator.Fixed && d.Shift == 0:
+		return invalid("draws.faults", "set draws.shift, the mean delay of a fault")
+	default:
+		return nil
+	}
 }
 
 func (s Scenario) checkTallies() *problem {

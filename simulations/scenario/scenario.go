@@ -18,6 +18,7 @@ type Scenario struct {
 	Chain      simulator.ChainPlan `yaml:"chain"`
 	Load       simulator.Load      `yaml:"load"`
 	Faults     []fault             `yaml:"faults,omitempty" validate:"max=256,dive"`
+	Draws      simulator.Draws     `yaml:"draws"`
 	Assertions Assertions          `yaml:"assertions"`
 	Horizon    time.Duration       `yaml:"horizon" validate:"min=1s,max=24h"`
 	Seeds      seeds               `yaml:"seeds"`
@@ -99,6 +100,8 @@ func defaults() Scenario {
 		Chain: simulator.ChainPlan{Period: time.Second, Safe: 4, Finalized: 8, Nodes: 1, Parties: 1},
 		Load: simulator.Load{Every: time.Second, Handles: 1, Tallies: simulator.TallyPlan{
 			Ballots: 10, Closes: 30 * time.Second, Every: 10 * time.Second}},
+		Draws: simulator.Draws{Arrivals: simulator.Fixed, Handles: simulator.Fixed,
+			Blocks: simulator.Fixed, Faults: simulator.Fixed},
 		Assertions: Assertions{Bound: time.Minute, Supersedes: 10, Checked: allInvariants()},
 		Horizon:    5 * time.Minute,
 		Seeds:      seeds{First: 1, Count: 1},

@@ -130,6 +130,8 @@ func TestErrorsNameKeyAndLine(t *testing.T) {
 			"load.tallies.closes: the last tally closes at 5m30s, and the run ends at 5m0s"},
 		{"resharing of a dealer's key", "mode: reorg, from: 2s, depth: 2, keep: true",
 			"mode: resharing, from: 2s, select: [p1, p2]", "faults[1].select: a dealer has made the key"},
+		{"an unknown distribution", "load:", "draws: {arrivals: normal}\nload:", "draws.arrivals: want one of fixed uniform exponential, have normal (plain.yaml:10)"},
+		{"a draw without effect", "load:", "draws: {blocks: uniform}\nload:", "draws.blocks: blocks are at least 1s apart"},
 		{"two documents", "name: plain", "name: first\n---\nname: plain", "want one YAML document"},
 		{"no YAML", "name: plain", "name: [", "(plain.yaml:3)"},
 	} {

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/invopop/jsonschema"
+
+	"kmsgateway/simulations/simulator"
 )
 
 // Schema returns the JSON Schema (2020-12) of a scenario file.
@@ -19,6 +21,9 @@ func Schema() ([]byte, error) {
 				return &jsonschema.Schema{Type: "string", Pattern: `^-?([0-9.]+(ns|us|ms|s|m|h))+$|^0$`}
 			case reflect.TypeFor[mode]():
 				return oneOf(modeNames()...)
+			case reflect.TypeFor[simulator.Distribution]():
+				return oneOf(string(simulator.Fixed), string(simulator.Uniform),
+					string(simulator.Exponential))
 			case reflect.TypeFor[direction]():
 				return oneOf(string(both), string(out), string(in))
 			}
@@ -72,6 +77,10 @@ func descriptions() map[string]string {
 		"TallyPlan.Closes":    "when the first tally closes",
 		"TallyPlan.Every":     "time between the closing times of two tallies",
 		"Load.Quorum":         "every n-th request needs a quorum's attestation; 0 for none",
+		"Draws.Arrivals":      "time between requests; its mean is load.every",
+		"Draws.Handles":       "ciphertexts of a request, 1 to 16; their mean is load.handles",
+		"Draws.Blocks":        "time between blocks, at least 1s; its mean is chain.period",
+		"Draws.Faults":        "delay of each fault, which keeps its duration; its mean is shift",
 		"fault.Select": "names of nodes, parties (p1, ..) and regions, or leader, " +
 			"follower, followers, node, nodes, parties, spare-parties (as many as may fail), " +
 			"new-parties (those after keys.members)",

@@ -17,6 +17,7 @@ type Plan struct {
 	Load     Load
 	Permits  int // user decryptions of one handle each, at the same interval as requests
 	Faults   []Fault
+	Draws    Draws
 	// Horizon is the max duration of the run. It ends earlier once the load is submitted, all faults
 	// are over and every request has ended.
 	Horizon time.Duration
@@ -65,7 +66,7 @@ type ChainPlan struct {
 	Parties   messages.Height `yaml:"parties" validate:"max=1000"`
 }
 
-// Load is an open loop: requests come at a fixed interval, whether or not earlier ones have ended.
+// Load is an open loop: requests come at their times, whether or not earlier ones have ended.
 type Load struct {
 	Requests int           `yaml:"requests" validate:"min=1,max=100000"`
 	Every    time.Duration `yaml:"every" validate:"min=1ms,max=1h"`

@@ -21,7 +21,7 @@ const (
 var app = messages.Address{0xa9}
 
 // submit sends the n-th request to the chain.
-func (s *simulation) submit(n int) {
+func (s *simulation) submit(n, handles int) {
 	load := s.plan.Load
 	request := messages.Requested{App: app, Key: s.key.Key,
 		Selector: messages.Selector{1, 2, 3, 4}, Options: messages.Options{
@@ -29,8 +29,7 @@ func (s *simulation) submit(n int) {
 	if load.Quorum > 0 && (n+1)%load.Quorum == 0 {
 		request.Options.Proof = messages.ProofQuorum
 	}
-	handles := max(1, load.Handles)
-	for i := range handles {
+	for i := range min(handles, len(s.handles)) {
 		request.Handles = append(request.Handles, s.handles[(n*handles+i)%len(s.handles)])
 		request.RegisteredAt = append(request.RegisteredAt, deployed)
 	}
@@ -38,14 +37,10 @@ func (s *simulation) submit(n int) {
 }
 
 // submitAll submits the load's requests.
-func (s *simulation) submitAll() {
-	ticks := time.NewTicker(max(s.plan.Load.Every, time.Nanosecond))
-	defer ticks.Stop()
-	for n := range s.plan.Load.Requests {
-		s.submit(n)
-		select {
-		case <-ticks.C:
-		case <-s.ctx.Done():
+func (s *simulation) submitAll(arrivals []arrival) {
+	for n, request := range arrivals {
+		s.submit(n, request.handles)
+		if !s.sleep(request.pause) {
 			return
 		}
 	}
@@ -83,14 +78,15 @@ func Run(seed uint64, plan Plan) (_ History, err error) {
 // run applies load and faults to a cluster that is ready.
 func (s *simulation) run() History {
 	began := time.Now()
-	s.work.Go(s.submitAll)
+	arrivals, loaded := s.plan.arrivals(s.seed)
+	s.work.Go(func() { s.submitAll(arrivals) })
 	s.work.Go(s.submitPermits)
 	s.submitTallies()
 	for _, fault := range s.plan.Faults {
 		s.schedule(fault)
 	}
 	healed, _ := s.plan.Healed()
-	loaded := time.Duration(max(s.plan.Load.Requests, s.plan.Permits)) * s.plan.Load.Every
+	loaded = max(loaded, time.Duration(s.plan.Permits)*s.plan.Load.Every)
 	if tallies := s.plan.Load.Tallies; tallies.Count > 0 {
 		loaded = max(loaded, tallies.ClosesAfter(tallies.Count-1))
 	}

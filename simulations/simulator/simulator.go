@@ -101,7 +101,7 @@ func New(dir string, seed uint64, plan Plan) (*simulation, error) {
 	for i := range key {
 		key[i] = byte(seed >> (8 * (i % 8)))
 	}
-	s := &simulation{seed: seed, plan: plan, dir: dir,
+	s := &simulation{seed: seed, plan: plan.shifted(seed), dir: dir,
 		entropy:   &lockedReader{from: rand.NewChaCha8(key)},
 		random:    rand.New(rand.NewPCG(seed, seed)),
 		history:   &recorder{dir: dir, votes: map[messages.Hash]vote{}},
@@ -251,17 +251,11 @@ func (s *simulation) client(process *Process, final messages.Height) *client {
 		endpoint: s.endpoints[process.name], contract: s.contract, final: final}
 }
 
-// mine makes a block each period.
+// mine makes the blocks. They are at least a second apart, which is the unit of their times.
 func (s *simulation) mine() {
-	ticks := time.NewTicker(s.plan.Chain.period())
-	defer ticks.Stop()
-	for {
-		select {
-		case <-ticks.C:
-			s.chain.Mine(1)
-		case <-s.ctx.Done():
-			return
-		}
+	random := stream(s.seed, "blocks")
+	for s.sleep(draw(s.plan.Draws.Blocks, random, time.Second, s.plan.Chain.period())) {
+		s.chain.Mine(1)
 	}
 }
 

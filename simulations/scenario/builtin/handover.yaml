@@ -15,6 +15,7 @@ load: {requests: 40, every: 2300ms, quorum: 5}
 faults:
   - {select: [new-parties], mode: resharing, from: 2s}
   - {select: [leader], mode: crash, from: 13s, to: 21s}
+draws: {arrivals: exponential, faults: uniform, shift: 500ms}
 assertions: {bound: 90s, fulfilled: 40}
 horizon: 5m
 seeds: {first: 1, count: 20}

@@ -14,6 +14,7 @@ chain: {safe: 30, finalized: 60}
 load: {requests: 50, every: 700ms, quorum: 5}
 faults:
   - {mode: reorg, from: 20s, depth: 12, keep: true}
+draws: {arrivals: exponential, faults: uniform, shift: 500ms}
 assertions: {bound: 90s, fulfilled: 50}
 horizon: 5m
 seeds: {first: 1, count: 20}

@@ -13,6 +13,7 @@ load: {requests: 30, every: 700ms, quorum: 5}
 faults:
   - {select: [leader], mode: crash, from: 4s, to: 12s}
   - {select: [leader], mode: crash, from: 14s, to: 22s}
+draws: {arrivals: exponential, faults: uniform, shift: 500ms}
 assertions: {bound: 90s, fulfilled: 30}
 horizon: 5m
 seeds: {first: 1, count: 20}

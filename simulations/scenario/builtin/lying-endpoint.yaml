@@ -13,6 +13,7 @@ load: {requests: 40, every: 700ms, quorum: 5}
 faults:
   - {select: [leader], mode: rpc-lies, from: 4s, to: 14s}
   - {select: [n2, p1], mode: rpc-foreign, from: 16s, to: 26s}
+draws: {arrivals: exponential, faults: uniform, shift: 500ms}
 assertions: {bound: 90s, fulfilled: 40}
 horizon: 5m
 seeds: {first: 1, count: 20}

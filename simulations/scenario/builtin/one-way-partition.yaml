@@ -12,6 +12,7 @@ topology:
 load: {requests: 30, every: 700ms, quorum: 5}
 faults:
   - {select: [leader], mode: partition, others: [nodes], direction: out, from: 4s, to: 20s}
+draws: {arrivals: exponential, faults: uniform, shift: 500ms}
 assertions: {bound: 90s, fulfilled: 30}
 horizon: 5m
 seeds: {first: 1, count: 20}

@@ -20,6 +20,7 @@ topology:
 load: {requests: 30, every: 700ms, quorum: 5}
 faults:
   - {select: [eu-west], mode: region-outage, from: 4s, to: 30s}
+draws: {arrivals: exponential, faults: uniform, shift: 500ms}
 assertions: {bound: 90s, fulfilled: 30}
 horizon: 6m
 seeds: {first: 1, count: 20}

@@ -14,6 +14,7 @@ load: {requests: 30, every: 700ms, quorum: 5}
 faults:
   - {mode: reorg, from: 6500ms, depth: 3, keep: true}
   - {mode: reorg, from: 14500ms, depth: 5, keep: true}
+draws: {arrivals: exponential, faults: uniform, shift: 500ms}
 assertions: {bound: 90s, fulfilled: 30}
 horizon: 5m
 seeds: {first: 1, count: 20}

@@ -17,6 +17,7 @@ faults:
   - {select: [p1], mode: stop, from: 22s, to: 25s}
   - {select: [p2], mode: stop, from: 26s, to: 29s}
   - {select: [p3], mode: stop, from: 30s, to: 33s}
+draws: {arrivals: exponential, faults: uniform, shift: 500ms}
 assertions: {bound: 90s, fulfilled: 50}
 horizon: 5m
 seeds: {first: 1, count: 20}

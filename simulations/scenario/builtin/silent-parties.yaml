@@ -14,6 +14,7 @@ load: {requests: 30, every: 700ms, quorum: 5}
 faults:
   - {select: [spare-parties], mode: silent, from: 2s, to: 30s}
   - {select: [p1], mode: silent, from: 8s, to: 16s}
+draws: {arrivals: exponential, faults: uniform, shift: 500ms}
 assertions: {bound: 90s, fulfilled: 30}
 horizon: 5m
 seeds: {first: 1, count: 20}

@@ -12,6 +12,7 @@ topology:
 load: {requests: 40, every: 700ms, quorum: 5}
 faults:
   - {select: [leader], mode: slow-disk, delay: 200ms, from: 4s, to: 24s}
+draws: {arrivals: exponential, faults: uniform, shift: 500ms}
 assertions: {bound: 90s, fulfilled: 40}
 horizon: 5m
 seeds: {first: 1, count: 20}

@@ -12,6 +12,7 @@ topology:
 load: {requests: 30, every: 700ms, quorum: 5}
 faults:
   - {select: [p2], mode: slow, delay: 3s, from: 2s, to: 20s}
+draws: {arrivals: exponential, faults: uniform, shift: 500ms}
 assertions: {bound: 60s, fulfilled: 30}
 horizon: 5m
 seeds: {first: 1, count: 20}

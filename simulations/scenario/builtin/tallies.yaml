@@ -19,6 +19,7 @@ faults:
   - {select: [leader], mode: crash, from: 24s, to: 34s}
   - {select: [p1, spare-parties], mode: wrong-share, from: 15s, to: 90s}
   - {select: [spare-parties], mode: wrong-share, from: 90s, to: 110s}
+draws: {arrivals: exponential}
 assertions: {bound: 150s, fulfilled: 10}
 horizon: 8m
 seeds: {first: 1, count: 20}

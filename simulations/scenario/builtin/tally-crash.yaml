@@ -14,6 +14,7 @@ chain: {nodes: 4, parties: 4}
 load: {requests: 10, every: 5s, tallies: {count: 1, ballots: 20, closes: 20s}}
 faults:
   - {select: [leader, p1], mode: crash, from: 21s, to: 40s}
+draws: {arrivals: exponential}
 assertions: {bound: 90s, fulfilled: 11}
 horizon: 5m
 seeds: {first: 1, count: 20}
