@@ -70,6 +70,7 @@ type CoreConfig struct {
 	Seeds        []string            // names of nodes to contact when joining
 	Voters       int                 // 3 or 5; 0 means 3
 	Profile      ledger.Profile
+	Policy       Policy
 	Stores       ledger.Stores // nil for files below Data
 	Disconnected func() bool   // reports whether no chain endpoint is usable
 
@@ -188,7 +189,8 @@ func (c *Core) chainView() ledger.ChainView {
 func (c *Core) openLedger(context.Context) (err error) {
 	cfg := ledger.Config{Dir: config.LedgerFolder(c.cfg.Data), Node: c.cfg.Node,
 		Clock: c.cfg.Clock, Publish: c.cfg.Publish, Stores: c.cfg.Stores,
-		Voters: c.cfg.Voters, Profile: c.cfg.Profile}
+		Voters: c.cfg.Voters, Profile: c.cfg.Profile, Timing: c.cfg.Policy.Timing,
+		SnapshotLogs: c.cfg.Policy.SnapshotLogs}
 	if network := c.cfg.Network; network != nil {
 		cfg.ChainView = c.chainView
 		cfg.Transport, cfg.RPC = network.Ledger(), network.RPC()
@@ -220,7 +222,7 @@ func (c *Core) ciphertextRatio() float64 {
 }
 
 func (c *Core) startHost(context.Context) (err error) {
-	cfg := actorhost.Config{Self: c.cfg.Node, Leader: c.Leader,
+	cfg := actorhost.Config{Self: c.cfg.Node, Leader: c.Leader, Regions: c.cfg.Policy.Regions,
 		Publish: c.cfg.Publish, Clock: c.cfg.Clock}
 	if c.cfg.Network != nil {
 		cfg.Messenger = c.cfg.Network.Messenger()
@@ -268,7 +270,7 @@ func (c *Core) createActors(context.Context) (err error) {
 	}
 	c.requests, err = request.New(request.Config{Router: c.host, Ciphertexts: c.store,
 		Users: c.ledger, Keys: cfg.Keys, States: c.monitor.States,
-		Able: c.able, Tally: cfg.Tally,
+		Able: c.able, Asking: cfg.Policy.Asking, Tally: cfg.Tally,
 		Home: cfg.Region, Aggregator: c.aggregatorPID, Chain: cfg.Chain, Gateway: cfg.Gateway,
 		Publish: cfg.Publish, Clock: cfg.Clock,
 		KeepEvidence: evidenceFolder(filepath.Join(cfg.Data, "evidence")).Keep,

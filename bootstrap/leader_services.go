@@ -5,6 +5,7 @@ import (
 	"errors"
 	"math/rand/v2"
 	"sync/atomic"
+	"time"
 
 	"github.com/asynkron/protoactor-go/actor"
 
@@ -12,7 +13,9 @@ import (
 	"kmsgateway/actors/chain"
 	"kmsgateway/actors/dispatch"
 	"kmsgateway/actors/relay"
+	"kmsgateway/actors/request"
 	"kmsgateway/cluster/actorhost"
+	"kmsgateway/cluster/ledger"
 	"kmsgateway/messages"
 )
 
@@ -121,7 +124,8 @@ func (l *leaderServices) spawn() (*leaderActors, error) {
 		return nil, err
 	}
 	term.dispatcher, err = dispatch.New(dispatch.Config{Ledger: c.ledger, Router: c.host,
-		Placement: requestOwner, Publish: cfg.Publish, Clock: cfg.Clock,
+		Placement: cfg.Policy.requestOwner, Publish: cfg.Publish, Clock: cfg.Clock,
+		Budget: cfg.Policy.Attempt, Backoff: cfg.Policy.Backoff,
 		Rand: rand.New(rand.NewPCG(rand.Uint64(), rand.Uint64()))})
 	if err != nil {
 		return nil, err
@@ -160,9 +164,20 @@ func (l *leaderServices) spawn() (*leaderActors, error) {
 	return term, nil
 }
 
+// Policy replaces decisions of a core, so that simulations can compare them. A node has the zero
+// value.
+type Policy struct {
+	Asking       request.Asking
+	Attempt      time.Duration // time limit of one attempt
+	Backoff      dispatch.Backoff
+	Regions      actorhost.Regions
+	Timing       ledger.Timing
+	SnapshotLogs uint64 // as in ledger.Config
+}
+
 // requestOwner returns the function that maps a request to the node that hosts its actor.
-func requestOwner(members messages.MemberTable) func(messages.RequestID) string {
-	table := actorhost.NewPlacement(members)
+func (p Policy) requestOwner(members messages.MemberTable) func(messages.RequestID) string {
+	table := actorhost.NewPlacement(members).In(p.Regions)
 	return func(id messages.RequestID) string {
 		return table.Owner(actors.KindRequest, id.String())
 	}

@@ -63,7 +63,7 @@ func openTestPipeline(tb testing.TB) *testPipeline {
 		New: func(string) actor.Actor { return idleActor{} }}); err != nil {
 		tb.Fatal(err)
 	}
-	p.dispatcher, err = dispatch.New(dispatch.Config{Ledger: p.ledger, Router: p.host, Placement: requestOwner,
+	p.dispatcher, err = dispatch.New(dispatch.Config{Ledger: p.ledger, Router: p.host, Placement: Policy{}.requestOwner,
 		Publish: p.publish, Clock: time.Now, Rand: rand.New(rand.NewPCG(1, 2))})
 	if err != nil {
 		tb.Fatal(err)

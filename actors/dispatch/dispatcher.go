@@ -25,7 +25,7 @@ const (
 	defaultReread = 30 * time.Second
 )
 
-// Config configures a Dispatcher. Window, Budget and Reread have defaults.
+// Config configures a Dispatcher. Window, Budget, Reread and Backoff have defaults.
 type Config struct {
 	Ledger    ledger
 	Router    actors.Router
@@ -36,6 +36,7 @@ type Config struct {
 	Window    int           // max requests in flight per node; 4,000 if 0
 	Budget    time.Duration // time limit of one attempt; 30 s if 0
 	Reread    time.Duration // interval of reading all rows; 30 s if 0
+	Backoff   Backoff
 }
 
 // Dispatcher sends requests to their actors. Create one for each leader term, with New.
@@ -117,6 +118,7 @@ func (a *dispatcherActor) Receive(ctx actor.Context) {
 		a.members = a.dispatcher.config.Ledger.Members()
 		a.scheduler = newScheduler(a.dispatcher.config.Window, a.dispatcher.config.Rand,
 			a.dispatcher.config.Placement(a.members))
+		a.scheduler.backoff = a.dispatcher.config.Backoff
 		a.readRows(now)
 	case messages.Admitted:
 		a.scheduler.add(msg.Requested, origin{app: msg.Requested.App}, false, now)

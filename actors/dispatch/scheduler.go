@@ -1,6 +1,7 @@
 package dispatch
 
 import (
+	"cmp"
 	"math/rand/v2"
 	"slices"
 	"time"
@@ -16,13 +17,18 @@ const (
 	lastRetry = time.Minute
 )
 
-// backoff returns the wait after an attempt (from 1). It doubles up to lastRetry, with jitter over
-// its upper half, so that requests that failed together are not retried together.
-func backoff(attempt uint32, rand *rand.Rand) time.Duration {
-	full := lastRetry
-	if doublings := attempt - min(attempt, 1); doublings < 6 {
-		full = min(lastRetry, firstRetry<<doublings)
+// Backoff has the longest waits between attempts: the first, and the last up to which it doubles.
+// Zero means firstRetry and lastRetry.
+type Backoff struct{ First, Last time.Duration }
+
+// after returns the wait after an attempt (from 1), with jitter over its upper half, so that
+// requests that failed together are not retried together.
+func (b Backoff) after(attempt uint32, rand *rand.Rand) time.Duration {
+	full, last := cmp.Or(b.First, firstRetry), cmp.Or(b.Last, lastRetry)
+	for ; attempt > 1 && full < last; attempt-- {
+		full *= 2
 	}
+	full = min(full, last)
 	return full/2 + time.Duration(rand.Int64N(int64(full/2)+1))
 }
 
@@ -60,6 +66,7 @@ func (r *row) before(other any) bool {
 type scheduler struct {
 	maxInFlight int // upper bound of every node's limit
 	rand        *rand.Rand
+	backoff     Backoff
 	nodeOf      func(messages.RequestID) (node string)
 	rows        map[messages.RequestID]*row
 	keys        map[messages.KeyID]*key
@@ -105,7 +112,7 @@ func (s *scheduler) add(requested messages.Requested, from origin, sent bool, no
 		seen: s.round, index: -1}
 	s.rows[requested.Request] = added
 	if sent {
-		added.due = now.Add(backoff(lastAttempt, s.rand))
+		added.due = now.Add(s.backoff.after(lastAttempt, s.rand))
 	}
 	source.waiting.push(added)
 	source.queue.place(source)
@@ -155,7 +162,7 @@ func (s *scheduler) deferred(id messages.RequestID, attempt uint32, now time.Tim
 		return false
 	}
 	s.releaseSlot(entry)
-	s.wait(entry, now.Add(backoff(entry.failed, s.rand)))
+	s.wait(entry, now.Add(s.backoff.after(entry.failed, s.rand)))
 	entry.stall()
 	return true
 }
@@ -166,7 +173,7 @@ func (s *scheduler) awaitTx(entry *row, now time.Time) {
 		entry.source.queue.onDone(entry, now)
 	}
 	s.releaseSlot(entry)
-	s.wait(entry, now.Add(backoff(lastAttempt, s.rand)))
+	s.wait(entry, now.Add(s.backoff.after(lastAttempt, s.rand)))
 }
 
 // releaseSlot frees the node's slot if the row is in flight.
@@ -247,7 +254,7 @@ func (s *scheduler) attempt(entry *row, now time.Time, lookup lookup, post post)
 	}
 	entry.attempt++
 	entry.failed++
-	entry.due = now.Add(max(backoff(entry.failed, s.rand), entry.source.queue.limiter.timeout()))
+	entry.due = now.Add(max(s.backoff.after(entry.failed, s.rand), entry.source.queue.limiter.timeout()))
 	flights.push(entry)
 	post(requested, entry.attempt)
 }

@@ -81,7 +81,7 @@ func TestBackoffDoublesWithinBounds(t *testing.T) {
 				full = min(d, lastRetry)
 			}
 		}
-		got := backoff(attempt, rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0)))
+		got := Backoff{}.after(attempt, rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0)))
 		if got < full/2 || got > full {
 			t.Fatalf("attempt %d waits %s, want within %s and %s", attempt, got, full/2, full)
 		}
@@ -92,7 +92,7 @@ func TestBackoffHasJitter(t *testing.T) {
 	waits := map[time.Duration]bool{}
 	random := newRand()
 	for range 100 {
-		waits[backoff(3, random)] = true
+		waits[Backoff{}.after(3, random)] = true
 	}
 	if len(waits) < 90 {
 		t.Errorf("100 waits take only %d values", len(waits))

@@ -1,6 +1,7 @@
 package request
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -47,9 +48,14 @@ func (r *request) requestShares(ctx actor.Context, q *round, now time.Time) prog
 	answers := q.answers
 	key, order := answers.key, answers.committees[answers.at].order
 	extra := extraParties(key.Threshold, key.Parties, r.requests.failureRate())
+	asking := r.requests.cfg.Asking
+	if asking.First > 0 {
+		extra = max(asking.First-key.Threshold, 0)
+	}
 	parties, progress := nextParties(answers.shareTracker, order, extra, now)
 	for _, p := range parties {
-		if !answers.request(p.Index, now.Add(r.requests.slowed(hedgeAfter(r.states, p.Index)))) {
+		slowAfter := cmp.Or(asking.NextAfter, r.requests.slowed(hedgeAfter(r.states, p.Index)))
+		if !answers.request(p.Index, now.Add(slowAfter)) {
 			continue
 		}
 		r.sentAt[p.Index] = now

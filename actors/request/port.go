@@ -2,6 +2,7 @@ package request
 
 import (
 	"context"
+	"time"
 
 	"github.com/asynkron/protoactor-go/actor"
 
@@ -35,7 +36,13 @@ type users interface {
 	Propose(ctx context.Context, entry messages.Entry) error
 }
 
-// Config holds the dependencies of Requests. Every field but Home, Tally, KeepEvidence
+// Asking replaces what a node learns about its parties by fixed values, for simulations.
+type Asking struct {
+	NextAfter time.Duration // until a pending request counts as slow; 0: by the party's latency
+	First     int           // parties contacted at once, at least the threshold; 0: by failure rate
+}
+
+// Config holds the dependencies of Requests. Every field but Home, Asking, Tally, KeepEvidence
 // and KeepReceipt is required.
 type Config struct {
 	Router      actors.Router
@@ -50,6 +57,7 @@ type Config struct {
 	Gateway     messages.Address // the contract
 	Publish     messages.Publish
 	Clock       messages.Clock
+	Asking      Asking
 
 	// Tally reads a tally at a final block; nil if this node serves none.
 	Tally func(context.Context, messages.Requested) (messages.StoredTally, error)

@@ -39,6 +39,7 @@ type Config struct {
 	Rand           *rand.Rand        // for jitter; owned by the Host; nil: a new one
 	Publish        messages.Publish  // FactActorActivated, FactActorFailed, FactActorQuarantined
 	Clock          messages.Clock    // nil: time.Now
+	Regions        Regions
 }
 
 // Host runs this node's virtual actors. It implements actors.Router. All methods are safe for
@@ -141,7 +142,7 @@ func (h *Host) Send(kind, id string, message any, sender *actor.PID) {
 // first call all actors live on this node. Actors that now belong to another node are stopped after
 // about a second without messages, and activated there.
 func (h *Host) UpdateMembers(table messages.MemberTable) {
-	h.table.Store(NewPlacement(table))
+	h.table.Store(NewPlacement(table).In(h.config.Regions))
 	h.toSupervisor(membersChanged{})
 }
 

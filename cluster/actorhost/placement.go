@@ -1,6 +1,7 @@
 package actorhost
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
 	"strings"
@@ -17,6 +18,14 @@ import (
 // Placement is immutable.
 type Placement struct {
 	candidates []candidate
+	regions    Regions
+}
+
+// Regions says where actors live while the region has an up member. Simulations set it, the same on
+// all nodes.
+type Regions struct {
+	Requests messages.Region // "": anywhere
+	Proxies  messages.Region // "": the region of each one's party
 }
 
 // candidate is an up member.
@@ -39,6 +48,9 @@ func NewPlacement(members messages.MemberTable) *Placement {
 	return p
 }
 
+// In returns the placement with other regions.
+func (p *Placement) In(regions Regions) *Placement { return &Placement{p.candidates, regions} }
+
 // Up reports whether the node is an up member.
 func (p *Placement) Up(node string) bool {
 	for _, c := range p.candidates {
@@ -53,11 +65,15 @@ func (p *Placement) Up(node string) bool {
 // parties live in that region while any of its members is up.
 func (p *Placement) Owner(kind, id string) string {
 	key := keyOf(kind, id)
-	region, regional := strings.CutPrefix(kind, actors.KindKMS(""))
-	if regional {
-		if name := p.highestWeight(key, func(c candidate) bool {
-			return c.region == messages.Region(region)
-		}); name != "" {
+	var region messages.Region
+	if ofParty, proxy := strings.CutPrefix(kind, actors.KindKMS("")); proxy {
+		region = cmp.Or(p.regions.Proxies, messages.Region(ofParty))
+	} else if kind == actors.KindRequest {
+		region = p.regions.Requests
+	}
+	if region != "" {
+		name := p.highestWeight(key, func(c candidate) bool { return c.region == region })
+		if name != "" {
 			return name
 		}
 	}

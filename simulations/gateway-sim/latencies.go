@@ -39,7 +39,8 @@ func latencies(o options, progress io.Writer) error {
 			if err != nil {
 				return err
 			}
-			text, err := s.WithParties(key.threshold, key.parties).YAML()
+			run.scenario = s.WithParties(key.threshold, key.parties)
+			text, err := run.scenario.YAML()
 			if err != nil {
 				return err
 			}

@@ -3,7 +3,8 @@
 // must not import.
 //
 //	gateway-sim --list | --schema
-//	gateway-sim --scenario NAME|FILE --seed N | --seeds A..B [--brief] [--out DIR] [-o json]
+//	gateway-sim --scenario NAME|FILE --seed N | --seeds A..B [--policy KEY=VALUE,..] [--brief]
+//		[--out DIR] [-o json]
 //	gateway-sim --replay DIR [--until EVENT]
 //	gateway-sim --shrink DIR [--out FILE]
 //	gateway-sim --request ID --report DIR
@@ -152,6 +153,7 @@ func newFlags(o *options, progress io.Writer) *flag.FlagSet {
 	flags.StringVar(&o.latencies, "latencies", "", "file for the latencies of all built-in scenarios")
 	flags.StringVar(&o.revision, "revision", "", "refuse to run if the program has another revision")
 	flags.StringVar(&o.named, "scenario", "", "a built-in name or a file")
+	flags.StringVar(&o.policy, "policy", "", "settings of the section policy: KEY=VALUE,..")
 	flags.StringVar(&o.seed, "seed", "", "one seed; default: the scenario's first")
 	flags.StringVar(&o.seeds, "seeds", "", "a sweep: A..B, or N from the scenario's first seed on")
 	flags.StringVar(&o.out, "out", "", "folder of the report; default: gateway-data/sim/...")

@@ -24,6 +24,7 @@ type options struct {
 	request, of                     string // a request, and the run that has it
 	replay, until                   string // a run, and the last event of its story
 	shrink                          string // a run
+	policy                          string // settings that replace those of the scenario
 	compare, with                   string // folders
 	revision                        string // that the program must have
 	plot                            string // folder for plots of the reports
@@ -70,11 +71,21 @@ func parse(args []string, progress io.Writer) (o options, err error) {
 			return o, err
 		}
 	}
+	return o.withScenario()
+}
+
+// withScenario reads the scenario and chooses seeds and folder.
+func (o options) withScenario() (_ options, err error) {
 	if o.named == "" {
 		return o, errors.New("--scenario is missing; --list shows the built-in ones")
 	}
 	if o.scenario, err = scenario.Read(o.named); err != nil {
 		return o, err
+	}
+	if o.policy != "" {
+		if o.scenario, err = o.scenario.WithPolicy(o.policy); err != nil {
+			return o, err
+		}
 	}
 	if o.plan, err = o.scenario.Compile(); err != nil {
 		return o, err
@@ -83,12 +94,21 @@ func parse(args []string, progress io.Writer) (o options, err error) {
 		return o, err
 	}
 	if o.out == "" {
-		o.out = filepath.Join("gateway-data", "sim", o.scenario.Name)
+		name := strings.TrimSuffix(o.scenario.Name+","+o.policy, ",")
+		o.out = filepath.Join("gateway-data", "sim", name)
 		if o.seeds == "" {
 			o.out = report.SeedFolder(o.out, o.first)
 		}
 	}
 	return o, nil
+}
+
+// typed returns the scenario and its policy as the user typed them.
+func (o options) typed() string {
+	if o.policy == "" {
+		return o.named
+	}
+	return o.named + " --policy " + o.policy
 }
 
 // seedsOf parses --seed and --seeds.

@@ -44,7 +44,7 @@ func conclude(o options, history simulator.History, err error, out, progress io.
 		fmt.Fprintf(progress, "gateway-sim: seed %d did not start: %v\n", o.first, err)
 		return report.ExitFailed
 	}
-	result, err := report.Write(o.out, report.Run{Scenario: o.scenario, Named: o.named,
+	result, err := report.Write(o.out, report.Run{Scenario: o.scenario, Named: o.typed(),
 		Seed: o.first, Revision: revision, Deterministic: deterministic, History: history})
 	if err != nil {
 		fmt.Fprintf(progress, "gateway-sim: seed %d: %v\n", o.first, err)

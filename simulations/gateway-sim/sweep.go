@@ -40,7 +40,7 @@ func sweep(o options, out, progress io.Writer) int {
 		fmt.Fprintln(progress, "gateway-sim:", err)
 		return report.ExitFailed
 	}
-	total := report.SweepOf(o.scenario.Name, o.named, revision, rows)
+	total := report.SweepOf(o.scenario.Name, o.typed(), revision, rows)
 	err = report.WriteSweep(o.out, total, rows)
 	if err == nil && o.json {
 		err = json.NewEncoder(out).Encode(total)
@@ -62,7 +62,7 @@ func runSeeds(ctx context.Context, o options, progress io.Writer) ([]report.Seed
 	if err != nil {
 		return nil, fmt.Errorf("find this program: %w", err)
 	}
-	stamp, err := stampOf(program, o.named)
+	stamp, err := stampOf(program, o.scenario)
 	if err != nil {
 		return nil, err
 	}
@@ -95,11 +95,7 @@ func runSeeds(ctx context.Context, o options, progress io.Writer) ([]report.Seed
 }
 
 // stampOf returns a hash of a program and a scenario, which decide the result of a seed.
-func stampOf(program, named string) ([]byte, error) {
-	s, err := scenario.Read(named)
-	if err != nil {
-		return nil, err
-	}
+func stampOf(program string, s scenario.Scenario) ([]byte, error) {
 	text, err := s.YAML()
 	if err != nil {
 		return nil, err
@@ -147,8 +143,8 @@ func runSeed(ctx context.Context, program string, o options, seed uint64) report
 		row.Failed = fmt.Sprintf("clear the report: %v", err)
 		return row
 	}
-	command := exec.CommandContext(ctx, program, "--scenario", o.named, "--seed",
-		strconv.FormatUint(seed, 10), "--out", dir)
+	command := exec.CommandContext(ctx, program, "--scenario", o.named, "--policy", o.policy,
+		"--seed", strconv.FormatUint(seed, 10), "--out", dir)
 	var output bytes.Buffer
 	command.Stderr = &output
 	err := command.Run()

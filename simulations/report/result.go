@@ -23,7 +23,7 @@ const UnknownRevision = "unknown"
 // Run is a finished run.
 type Run struct {
 	Scenario scenario.Scenario
-	Named    string // the scenario as the user named it: a built-in name or a file
+	Named    string // the scenario as the user named it: a built-in name or a file, and --policy
 	Seed     uint64
 	Revision string // of the program
 	History  simulator.History

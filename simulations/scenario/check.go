@@ -55,7 +55,7 @@ func (s Scenario) check() *problem {
 	if s.Chain.Safe > s.Chain.Finalized {
 		return invalid("chain.safe", "a block cannot be finalized before it is safe")
 	}
-	if p := s.checkDraws(); p != nil {
+	if p := cmp.Or(s.checkDraws(), s.checkPolicy()); p != nil {
 		return p
 	}
 	if p := s.checkTallies(); p != nil {
@@ -88,6 +88,28 @@ func (s Scenario) checkDraws() *problem {
 		return invalid("draws.blocks", "blocks are at least 1s apart: set chain.period to more")
 	case d.Faults != simulator.Fixed && d.Shift == 0:
 		return invalid("draws.faults", "set draws.shift, the mean delay of a fault")
+	default:
+		return nil
+	}
+}
+
+// checkPolicy refuses a policy that nodes cannot follow.
+func (s Scenario) checkPolicy() *problem {
+	p, t := s.Policy, s.Topology
+	empty := func(region messages.Region) bool {
+		return region != "" &&
+			!slices.ContainsFunc(t.Nodes, func(n simulator.NodePlan) bool { return n.Region == region })
+	}
+	switch {
+	case p.AskFirst != 0 && (p.AskFirst < t.Threshold || p.AskFirst > len(t.Parties)):
+		return invalid("policy.ask_first", "want %d to %d, have %d", t.Threshold, len(t.Parties),
+			p.AskFirst)
+	case p.LastRetry != 0 && p.LastRetry < p.FirstRetry:
+		return invalid("policy.last_retry", "%v is less than first_retry", p.LastRetry)
+	case empty(p.RequestsIn):
+		return invalid("policy.requests_in", "no node is in %s", p.RequestsIn)
+	case empty(p.ProxiesIn):
+		return invalid("policy.proxies_in", "no node is in %s", p.ProxiesIn)
 	default:
 		return nil
 	}

@@ -10,7 +10,7 @@ import (
 // Compile returns the simulator's plan. It fails if the simulator does not support a fault.
 func (s Scenario) Compile() (simulator.Plan, error) {
 	plan := simulator.Plan{Topology: s.Topology, Keys: s.Keys, Chain: s.Chain,
-		Load: s.Load, Draws: s.Draws, Horizon: s.Horizon}
+		Load: s.Load, Draws: s.Draws, Policy: s.Policy, Horizon: s.Horizon}
 	for i, fault := range s.Faults {
 		compiled, err := fault.compile()
 		if err != nil {

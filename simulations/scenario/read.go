@@ -41,6 +41,31 @@ func Read(nameOrFile string) (Scenario, error) {
 	return parse(nameOrFile, text)
 }
 
+// WithPolicy returns the scenario with settings of its section policy, such as "ask_first=3" or
+// "first_retry=2s,last_retry=10s".
+func (s Scenario) WithPolicy(settings string) (Scenario, error) {
+	var changed struct {
+		Policy map[string]any `yaml:"policy"`
+		Others map[string]any `yaml:",inline"`
+	}
+	text, err := s.YAML()
+	if err = errors.Join(err, yaml.Unmarshal(text, &changed)); err != nil {
+		return s, fmt.Errorf("set policy: %w", err)
+	}
+	for setting := range strings.SplitSeq(settings, ",") {
+		key, given, _ := strings.Cut(setting, "=")
+		var value any
+		if yaml.Unmarshal([]byte(given), &value) != nil || value == nil {
+			return s, messages.BadConfig("--policy", fmt.Sprintf("want KEY=VALUE, have %q", setting))
+		}
+		changed.Policy[key] = value
+	}
+	if text, err = yaml.Marshal(changed); err != nil {
+		return s, fmt.Errorf("set policy: %w", err)
+	}
+	return parse("--policy", text)
+}
+
 // parse parses a scenario. Errors have code CONFIG and name path, key and line.
 func parse(path string, text []byte) (Scenario, error) {
 	if len(text) > maxFile {

@@ -19,6 +19,7 @@ type Scenario struct {
 	Load       simulator.Load      `yaml:"load"`
 	Faults     []fault             `yaml:"faults,omitempty" validate:"max=256,dive"`
 	Draws      simulator.Draws     `yaml:"draws"`
+	Policy     simulator.Policy    `yaml:"policy"`
 	Assertions Assertions          `yaml:"assertions"`
 	Horizon    time.Duration       `yaml:"horizon" validate:"min=1s,max=24h"`
 	Seeds      seeds               `yaml:"seeds"`

@@ -132,6 +132,8 @@ func TestErrorsNameKeyAndLine(t *testing.T) {
 			"mode: resharing, from: 2s, select: [p1, p2]", "faults[1].select: a dealer has made the key"},
 		{"an unknown distribution", "load:", "draws: {arrivals: normal}\nload:", "draws.arrivals: want one of fixed uniform exponential, have normal (plain.yaml:10)"},
 		{"a draw without effect", "load:", "draws: {blocks: uniform}\nload:", "draws.blocks: blocks are at least 1s apart"},
+		{"fewer parties asked than must sign", "load:", "policy: {ask_first: 1}\nload:", "policy.ask_first: want 2 to 3, have 1 (plain.yaml:10)"},
+		{"actors in a region without nodes", "load:", "policy: {proxies_in: mars}\nload:", "policy.proxies_in: no node is in mars"},
 		{"two documents", "name: plain", "name: first\n---\nname: plain", "want one YAML document"},
 		{"no YAML", "name: plain", "name: [", "(plain.yaml:3)"},
 	} {

@@ -105,7 +105,7 @@ func (n *node) Start() error {
 		Keys: p.keys, Dial: dialer(p.process, publish), Derive: s.derive, Network: p.transport,
 		Keyring: s.keyring, First: n.first, Seeds: seeds, Voters: s.plan.Topology.Voters,
 		Profile: s.plan.Topology.Profile, Stores: n.disk.Open, Disconnected: p.chain.disconnected,
-		Publish: publish, Clock: n.now, Rand: s.entropy})
+		Policy: s.plan.Policy.ofCore(), Publish: publish, Clock: n.now, Rand: s.entropy})
 	if err != nil {
 		p.process.Leave()
 		p.process.Wait()

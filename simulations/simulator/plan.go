@@ -18,6 +18,7 @@ type Plan struct {
 	Permits  int // user decryptions of one handle each, at the same interval as requests
 	Faults   []Fault
 	Draws    Draws
+	Policy   Policy
 	// Horizon is the max duration of the run. It ends earlier once the load is submitted, all faults
 	// are over and every request has ended.
 	Horizon time.Duration
