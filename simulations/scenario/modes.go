@@ -22,6 +22,8 @@ const (
 	modeSlowDisk     mode = "slow-disk"          // adds delay to each write
 	modeFullDisk     mode = "full-disk"          // writes that need space fail
 	modeReadOnlyDisk mode = "read-only-disk"     // all writes fail
+	modePowerLoss    mode = "power-loss"         // crash that loses what was not synced
+	modeSyncError    mode = "sync-error"         // the next sync fails
 	modeClockSkew    mode = "clock-skew"         // delay is added to the clock
 	modeSilent       mode = "silent"             // a party does not respond
 	modeSlow         mode = "slow"               // a party responds with a delay
@@ -78,6 +80,8 @@ func modes() map[mode]modeSpec {
 		modeSlowDisk:     {target: nodes, delay: true, kind: simulator.FaultDiskSlow},
 		modeFullDisk:     {target: nodes, kind: simulator.FaultDiskFull},
 		modeReadOnlyDisk: {target: nodes, kind: simulator.FaultDiskReadOnly},
+		modePowerLoss:    {target: hosts, kind: simulator.FaultPowerLoss},
+		modeSyncError:    {target: hosts, instant: true, kind: simulator.FaultSyncError},
 		modeClockSkew:    {target: nodes, delay: true, kind: simulator.FaultClockSkew},
 		modeSilent:       {target: parties, kind: simulator.FaultSilent},
 		modeSlow:         {target: parties, delay: true, kind: simulator.FaultSlow},

@@ -53,7 +53,8 @@ type Disk struct {
 	logs      map[uint64]*raft.Log
 	votes     map[string][]byte
 	numbers   map[string]uint64
-	snapshots []*snapshot // newest first
+	snapshots []*snapshot   // newest first
+	files     raft.LogStore // has the logs instead, if the plan is on files
 }
 
 // snapshot is a finished snapshot, or one that is being written.
@@ -314,6 +315,11 @@ func (s *sink) Close() error {
 func (d *Disk) peek(index uint64) (raft.Log, bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+	if d.files != nil {
+		var log raft.Log
+		err := d.files.GetLog(index, &log)
+		return log, err == nil
+	}
 	log, found := d.logs[index]
 	if !found {
 		return raft.Log{}, false

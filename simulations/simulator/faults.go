@@ -26,6 +26,8 @@ func injectors() map[Kind]injector {
 		FaultDiskSlow:     onDisk(func(f Fault) diskFault { return diskFault{Slow: f.Delay} }),
 		FaultDiskFull:     onDisk(func(Fault) diskFault { return diskFault{Full: true} }),
 		FaultDiskReadOnly: onDisk(func(Fault) diskFault { return diskFault{ReadOnly: true} }),
+		FaultPowerLoss:    powerLoss,
+		FaultSyncError:    syncError,
 		FaultStuck:        stuck,
 		FaultClockSkew:    skew,
 		FaultSilent:       onParty(func(Fault) partyFault { return partyFault{Silent: true} }),

@@ -91,6 +91,7 @@ type recorder struct {
 	faults    []InjectedFault
 	served    []invariants.Served
 	errors    []string
+	logs      map[uint64]raft.Log // as the first node that applied each one had it
 }
 
 // publisher returns the messages.Publish of a host.
@@ -137,7 +138,6 @@ func (r *recorder) recordKeys(host string, keys []messages.KeyInfo) {
 type ledgerRecord struct {
 	index    uint64
 	digest   messages.Hash
-	gap      bool // a snapshot replaced entries before they were recorded
 	prefixes []invariants.Prefix
 	entries  []Entry
 }
@@ -152,18 +152,32 @@ func (n *node) recordLedger() {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	r := &n.applied
-	if applied <= r.index || r.gap {
+	if applied <= r.index {
 		return
 	}
 	for index := r.index + 1; index <= applied; index++ {
 		log, found := n.disk.peek(index)
-		if !found {
-			r.gap = true
+		if log, found = n.simulation.history.recordLog(index, log, found); !found {
 			return
 		}
 		r.add(log)
 	}
 	r.prefixes = append(r.prefixes, invariants.Prefix{Index: r.index, Digest: r.digest})
+}
+
+// recordLog records an applied log that a node has found, and returns it. If a snapshot has
+// replaced the log there, it returns that of another node.
+func (r *recorder) recordLog(index uint64, log raft.Log, found bool) (raft.Log, bool) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	first, known := r.logs[index]
+	if !found {
+		return first, known
+	}
+	if !known {
+		r.logs[index] = log
+	}
+	return log, true
 }
 
 // add records the next log.

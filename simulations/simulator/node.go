@@ -9,6 +9,7 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"time"
 
 	"kmsgateway/actors/ceremony"
@@ -104,7 +105,7 @@ func (n *node) Start() error {
 		Receipt: p.chain.receipt, Tally: p.chain.finalTally, Relay: relays,
 		Keys: p.keys, Dial: dialer(p.process, publish), Derive: s.derive, Network: p.transport,
 		Keyring: s.keyring, First: n.first, Seeds: seeds, Voters: s.plan.Topology.Voters,
-		Profile: s.plan.Topology.Profile, Stores: n.disk.Open, Disconnected: p.chain.disconnected,
+		Profile: s.plan.Topology.Profile, Stores: n.stores, Disconnected: p.chain.disconnected,
 		Policy: s.plan.Policy.ofCore(), Publish: publish, Clock: n.now, Rand: s.entropy})
 	if err != nil {
 		p.process.Leave()
@@ -120,7 +121,12 @@ func (n *node) Start() error {
 // Restart starts the node, again and again while its disk prevents it, as a service manager does.
 // It gives up if a fault holds the node down.
 func (n *node) Restart() error {
-	for n.Start() != nil {
+	for err, told := n.Start(), false; err != nil; err = n.Start() {
+		if !told && n.simulation.plan.onFiles() && n.disk.faults.now() == (diskFault{}) &&
+			!errors.Is(err, syscall.EIO) {
+			told = true
+			n.simulation.recordError(err)
+		}
 		if !n.simulation.sleep(restartEvery) || n.simulation.held(n.plan.Name) {
 			return nil
 		}

@@ -90,6 +90,8 @@ const (
 	FaultDiskSlow     Kind = "disk-slow"      // nodes, Delay
 	FaultDiskFull     Kind = "disk-full"      // nodes
 	FaultDiskReadOnly Kind = "disk-read-only" // nodes
+	FaultPowerLoss    Kind = "power-loss"     // nodes, parties: a crash that loses what was not synced
+	FaultSyncError    Kind = "sync-error"     // nodes, parties: the next sync fails; has no duration
 	FaultClockSkew    Kind = "clock-skew"     // nodes; Delay is added to their clocks
 	FaultSilent       Kind = "silent"         // parties do not respond
 	FaultSlow         Kind = "slow"           // parties, Delay
@@ -156,7 +158,8 @@ func (f Fault) ofChain() bool {
 
 // ends returns when the fault is over, false if it lasts until the end of the run.
 func (f Fault) ends() (time.Duration, bool) {
-	return f.At + f.For, f.For > 0 || f.Kind == FaultReorg || f.Kind == FaultReshare
+	return f.At + f.For, f.For > 0 || f.Kind == FaultReorg || f.Kind == FaultReshare ||
+		f.Kind == FaultSyncError
 }
 
 // PartyName returns the host name of a party.

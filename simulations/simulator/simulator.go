@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/asynkron/protoactor-go/actor"
+	"github.com/hashicorp/raft"
 
 	"kmsgateway/actors"
 	"kmsgateway/actors/chain/chaintest"
@@ -62,6 +63,7 @@ type simulation struct {
 	parties   []*Party
 	endpoints map[string]*endpoint // by the host that calls them
 	regions   map[string]messages.Region
+	drives    map[string]*drive // by host; none unless the plan is on files
 
 	registered atomic.Pointer[[]actors.RegisteredKey] // that the parties have made
 	handovers  atomic.Int32                           // that are planned or in progress
@@ -102,11 +104,12 @@ func New(dir string, seed uint64, plan Plan) (*simulation, error) {
 		key[i] = byte(seed >> (8 * (i % 8)))
 	}
 	s := &simulation{seed: seed, plan: plan.shifted(seed), dir: dir,
-		entropy:   &lockedReader{from: rand.NewChaCha8(key)},
-		random:    rand.New(rand.NewPCG(seed, seed)),
-		history:   &recorder{dir: dir, votes: map[messages.Hash]vote{}},
+		entropy: &lockedReader{from: rand.NewChaCha8(key)},
+		random:  rand.New(rand.NewPCG(seed, seed)),
+		history: &recorder{dir: dir, votes: map[messages.Hash]vote{},
+			logs: map[uint64]raft.Log{}},
 		endpoints: map[string]*endpoint{}, regions: map[string]messages.Region{},
-		holds: map[string]int{}}
+		holds: map[string]int{}, drives: map[string]*drive{}}
 	s.registered.Store(new([]actors.RegisteredKey))
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	s.network, s.system = newNetwork(seed, s.link), cluster.NewSystem("parties")
@@ -120,6 +123,9 @@ func New(dir string, seed uint64, plan Plan) (*simulation, error) {
 	}
 	if err == nil {
 		err = s.build()
+	}
+	if err == nil && plan.onFiles() {
+		err = s.followFiles()
 	}
 	if err != nil {
 		s.shutdown()
@@ -362,5 +368,9 @@ func (s *simulation) shutdown() {
 	s.work.Wait()
 	s.system.Shutdown()
 	s.derive.Close()
+	for _, d := range s.drives {
+		_ = hookSyncs(nil) // there are drives only if it works
+		d.files.close()
+	}
 	time.Sleep(leakTime)
 }
