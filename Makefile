@@ -33,8 +33,8 @@ packages: need-x86_64-linux-gnu-gcc need-aarch64-linux-gnu-gcc ## all files of a
 npm: build ## the npm packages of dApp authors, in .build/npm (PLATFORMS=all for a release)
 	$(CONTRACTS)/create/pack.sh $(PLATFORMS)
 
-sim-bin: ## the simulator, as .build/gateway-sim; a seed repeats exactly, unless REPLAY=no
-	go $(if $(filter no,$(REPLAY)),build,run ./simulations/overlay --) $(STAMP) -o .build/ ./simulations/gateway-sim
+sim-bin: ## the simulator, as .build/gateway-sim; a seed repeats exactly, unless REPLAY=no; ATTACKS=FOLDER adds yours
+	go $(if $(filter no,$(REPLAY)),build,run ./simulations/overlay -attacks '$(ATTACKS)' --) $(STAMP) -o .build/ ./simulations/gateway-sim
 
 sim: build sim-bin ## SEEDS (10) runs of each built-in scenario, or of SCENARIO, in virtual time
 	for name in $(or $(SCENARIO),$$(.build/gateway sim list | awk '{print $$1}')); do \

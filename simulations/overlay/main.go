@@ -2,7 +2,7 @@
 // installed Go, and has the compiler read these in place of the originals. Each edit must fit
 // exactly once, so a Go in which one of these places has changed is refused.
 //
-//	go run ./simulations/overlay -- ARGUMENTS OF GO BUILD
+//	go run ./simulations/overlay [-attacks FOLDER] -- ARGUMENTS OF GO BUILD
 //
 // The program gets the build tag replay. simulations/DESIGN.md explains the edits.
 package main
@@ -18,11 +18,43 @@ import (
 )
 
 func main() {
+	attacks := flag.String("attacks", "", "folder with the Go files of your own attacks")
 	flag.Parse()
-	if err := build(overlay{}, flag.Args()...); err != nil {
+	files := overlay{}
+	err := files.addAttacks(".", *attacks)
+	if err == nil {
+		err = build(files, flag.Args()...)
+	}
+	if err != nil {
 		fmt.Fprintln(os.Stderr, "overlay:", err)
 		os.Exit(1)
 	}
+}
+
+// addAttacks puts the Go files of a folder in place of package own of a module. "" has no effect.
+func (o overlay) addAttacks(module, folder string) error {
+	if folder == "" {
+		return nil
+	}
+	own, err := filepath.Abs(filepath.Join(module, "simulations", "attacks", "own"))
+	if err != nil {
+		return err
+	}
+	o[filepath.Join(own, "own.go")] = []byte("package own\n")
+	paths, _ := filepath.Glob(filepath.Join(folder, "*.go"))
+	if len(paths) == 0 {
+		return fmt.Errorf("-attacks: %s has no Go files", folder)
+	}
+	for _, path := range paths {
+		text, err := os.ReadFile(path)
+		if err != nil {
+			return fmt.Errorf("-attacks: %w", err)
+		}
+		// The compiler's errors name the original.
+		original, _ := filepath.Abs(path)
+		o[filepath.Join(own, filepath.Base(path))] = fmt.Appendf(nil, "//line %s:1\n%s", original, text)
+	}
+	return nil
 }
 
 // build runs `go build` with these files and the deterministic runtime.

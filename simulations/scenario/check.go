@@ -3,12 +3,14 @@ package scenario
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	"kmsgateway/crypto/threshold"
 	"kmsgateway/messages"
+	"kmsgateway/simulations/attacks"
 	"kmsgateway/simulations/invariants"
 	"kmsgateway/simulations/simulator"
 )
@@ -195,6 +197,7 @@ func (f fault) checkKeys(spec modeSpec) *problem {
 		{"loss", f.Loss != 0, spec.loss, spec.loss},
 		{"depth", f.Depth != 0, spec.depth, spec.depth},
 		{"keep", f.Keep, false, spec.depth},
+		{"strategy", f.Strategy != "", f.Mode == modeAttack, f.Mode == modeAttack},
 	} {
 		if p.required && !p.set {
 			return invalid(p.key, "required by %s", f.Mode)
@@ -202,6 +205,10 @@ func (f fault) checkKeys(spec modeSpec) *problem {
 		if p.set && !p.accepted {
 			return invalid(p.key, "not used by %s", f.Mode)
 		}
+	}
+	if known := attacks.All(); f.Strategy != "" && known[f.Strategy] == nil {
+		return invalid("strategy", "want one of %s, have %s; make sim-bin ATTACKS=FOLDER adds your own",
+			strings.Join(slices.Sorted(maps.Keys(known)), ", "), f.Strategy)
 	}
 	if f.Delay < 0 && f.Mode != modeClockSkew {
 		return invalid("delay", "want min 0, have %v", f.Delay)

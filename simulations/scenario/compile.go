@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"kmsgateway/messages"
+	"kmsgateway/simulations/attacks"
 	"kmsgateway/simulations/simulator"
 )
 
@@ -31,7 +32,7 @@ func (f fault) compile() (simulator.Fault, error) {
 		return simulator.Fault{}, fmt.Errorf("the simulator does not support the fault %s", f.Mode)
 	}
 	compiled := simulator.Fault{Kind: spec.kind, At: f.From, Targets: f.Select, Others: f.Others,
-		Depth: f.Depth, Keep: f.Keep}
+		Depth: f.Depth, Keep: f.Keep, Attack: attacks.All()[f.Strategy]}
 	if f.To > 0 {
 		compiled.For = f.To - f.From
 	}

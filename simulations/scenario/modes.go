@@ -42,7 +42,7 @@ const (
 
 	modeOtherEpoch     mode = "other-epoch-share" // a party sends shares of another epoch
 	modeReplayedShare  mode = "replayed-share"    // a party returns an earlier response
-	modeEquivocation   mode = "equivocation"
+	modeAttack         mode = "attack"            // a strategy decides about the messages of hosts
 	modeRotation       mode = "rotation"
 	modeRollingUpgrade mode = "rolling-upgrade"
 )
@@ -100,7 +100,7 @@ func modes() map[mode]modeSpec {
 
 		modeOtherEpoch:     {target: parties, kind: simulator.FaultEpoch},
 		modeReplayedShare:  {target: parties, kind: simulator.FaultReplay},
-		modeEquivocation:   {target: parties},
+		modeAttack:         {target: hosts, kind: simulator.FaultAttack},
 		modeRotation:       {instant: true},
 		modeRollingUpgrade: {target: nodes},
 	}

@@ -48,6 +48,7 @@ type fault struct {
 	Loss      float64       `yaml:"loss,omitempty" validate:"min=0,max=1"`
 	Depth     int           `yaml:"depth,omitempty" validate:"min=0,max=1000"`
 	Keep      bool          `yaml:"keep,omitempty"`
+	Strategy  string        `yaml:"strategy,omitempty" validate:"omitempty,label"`
 }
 
 // Assertions are what a run must achieve besides the invariants.

@@ -105,7 +105,7 @@ func TestErrorsNameKeyAndLine(t *testing.T) {
 		{"a reserved node name", "name: n2", "name: leader", "topology.nodes[1].name: leader is reserved"},
 		{"a link from an unknown region", "from: eu-west, to", "from: mars, to", "topology.links[0].from: unknown region mars (plain.yaml:9)"},
 		{"too much loss", "delay: 30ms", "loss: 2", "topology.links[0].loss: want max 1, have 2 (plain.yaml:9)"},
-		{"an unknown mode", "mode: reorg", "mode: unknown", "faults[1].mode: want one of clock-skew, crash,"},
+		{"an unknown mode", "mode: reorg", "mode: unknown", "faults[1].mode: want one of attack, clock-skew, crash,"},
 		{"no mode", "mode: reorg, ", "", "faults[1].mode: is missing (plain.yaml:13)"},
 		{"an unknown direction", "direction: out", "direction: up", "faults[0].direction: want one of both out in, have up (plain.yaml:12)"},
 		{"no target", "select: [n1], ", "", "faults[2].select: required by clock-skew (plain.yaml:14)"},
@@ -134,6 +134,7 @@ func TestErrorsNameKeyAndLine(t *testing.T) {
 		{"a draw without effect", "load:", "draws: {blocks: uniform}\nload:", "draws.blocks: blocks are at least 1s apart"},
 		{"fewer parties asked than must sign", "load:", "policy: {ask_first: 1}\nload:", "policy.ask_first: want 2 to 3, have 1 (plain.yaml:10)"},
 		{"actors in a region without nodes", "load:", "policy: {proxies_in: mars}\nload:", "policy.proxies_in: no node is in mars"},
+		{"an unknown strategy", "mode: clock-skew, delay: -5s", "mode: attack, strategy: bribe", "faults[2].strategy: want one of collude, delay,"},
 		{"two documents", "name: plain", "name: first\n---\nname: plain", "want one YAML document"},
 		{"no YAML", "name: plain", "name: [", "(plain.yaml:3)"},
 	} {

@@ -94,10 +94,11 @@ func descriptions() map[string]string {
 		"fault.Select": "names of nodes, parties (p1, ..) and regions, or leader, " +
 			"follower, followers, node, nodes, parties, spare-parties (as many as may fail), " +
 			"new-parties (those after keys.members)",
-		"fault.To":     "default: the end of the run",
-		"fault.Others": "the other end of the links; default: all other hosts",
-		"fault.Depth":  "blocks that are replaced",
-		"fault.Keep":   "the new branch includes the same transactions",
+		"fault.To":       "default: the end of the run",
+		"fault.Others":   "the other end of the links; default: all other hosts",
+		"fault.Strategy": "of an attack: a built-in one or your own; see simulations/ATTACKS.md",
+		"fault.Depth":    "blocks that are replaced",
+		"fault.Keep":     "the new branch includes the same transactions",
 		"Assertions.Bound": "max time until a request ends, from the last fault or its submission, " +
 			"whichever is later; 0 for none",
 		"Assertions.Supersedes": "K: min blocks between two Supersedes of a request",

@@ -10,6 +10,7 @@
 //	endpoint    a chain endpoint that can lag, hang, fail or lie
 //	Draws       which values of a plan each seed draws
 //	Policy      decisions of the nodes that a run replaces
+//	Attack      decides what becomes of the messages that Byzantine hosts send
 //	KeyPlan     which parties make the key, and how often they replace their shares
 //	TallyPlan   secret votes: how many, with how many ballots, and when they close
 //

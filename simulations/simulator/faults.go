@@ -28,6 +28,7 @@ func injectors() map[Kind]injector {
 		FaultDiskReadOnly: onDisk(func(Fault) diskFault { return diskFault{ReadOnly: true} }),
 		FaultPowerLoss:    powerLoss,
 		FaultSyncError:    syncError,
+		FaultAttack:       func(*simulation, Fault, string) func() error { return nothing }, // see ofAll
 		FaultStuck:        stuck,
 		FaultClockSkew:    skew,
 		FaultSilent:       onParty(func(Fault) partyFault { return partyFault{Silent: true} }),
@@ -71,10 +72,7 @@ func (s *simulation) schedule(f Fault) {
 		}
 		ends := make([]func() error, len(injected.Hosts))
 		s.each(injected.Hosts, func(i int, host string) { ends[i] = injectors()[f.Kind](s, f, host) })
-		endSpike := nothing
-		if f.Kind == FaultFeeSpike {
-			endSpike = s.addChainFault(chainFault{BaseFee: spikeFee})
-		}
+		endOfAll := s.ofAll(f, random)
 		over := f.For > 0 && s.sleep(f.For)
 		injected.To = time.Now()
 		s.recordFault(injected)
@@ -82,8 +80,20 @@ func (s *simulation) schedule(f Fault) {
 			return
 		}
 		s.each(injected.Hosts, func(i int, _ string) { s.recordError(ends[i]()) })
-		s.recordError(endSpike())
+		s.recordError(endOfAll())
 	})
+}
+
+// ofAll starts the part of a fault that is not of a single host, and returns what ends it.
+func (s *simulation) ofAll(f Fault, random uint64) (end func() error) {
+	switch f.Kind {
+	case FaultFeeSpike:
+		return s.addChainFault(chainFault{BaseFee: spikeFee})
+	case FaultAttack:
+		return withoutError(s.network.attack(f.Targets, f.Attack(f.Targets, stream(random, "attack"))))
+	default:
+		return nothing
+	}
 }
 
 // spikeFee is the base fee of a fee spike: a thousand times what transactions offer before it.

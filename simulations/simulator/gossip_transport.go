@@ -96,13 +96,7 @@ func (t *gossipTransport) WriteTo(data []byte, address string) (time.Time, error
 	if err != nil {
 		return time.Time{}, err
 	}
-	sent := append([]byte(nil), data...)
-	t.process.net.send(packet{from: t.process.name, sender: t.process, to: to,
-		deliver: func(there *Process) {
-			if handle := there.handler(topicGossip); handle != nil {
-				handle(t.process.name, sent, func(any, error) {})
-			}
-		}})
+	t.process.tell(to, topicGossip, append([]byte(nil), data...), packet{sender: t.process})
 	return time.Now(), nil
 }
 

@@ -26,9 +26,10 @@ type Network struct {
 	seed uint64
 	base func(from, to string) Link
 
-	mu    sync.Mutex
-	hosts map[string]*host    // guarded by mu
-	links map[[2]string]*link // guarded by mu
+	mu      sync.Mutex
+	hosts   map[string]*host    // guarded by mu
+	links   map[[2]string]*link // guarded by mu
+	attacks []*coalition        // guarded by mu; replaced, not changed
 
 	observer atomic.Pointer[func(message any)]
 
@@ -187,6 +188,7 @@ type packet struct {
 	to       string
 	flow     *flow          // nil if order does not matter
 	reliable bool           // retransmitted when lost
+	held     time.Duration  // by a strategy
 	deliver  func(*Process) // called with the receiving process, nil if none runs; must not wait
 }
 
@@ -203,6 +205,7 @@ func (n *Network) send(p packet) {
 		return
 	}
 	delay, arrives := n.link(p.from, p.to).draw(p.reliable)
+	delay += p.held
 	on := p.flow
 	if on == nil {
 		if arrives {

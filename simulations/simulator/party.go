@@ -234,7 +234,11 @@ func serve[Request, Reply any](p *Party, process *Process,
 				case <-ctx.Done():
 				}
 			}
-			respond(reply, err)
+			respond(forgeable{reply, func() {
+				if err == nil && !fault.Wrong {
+					corrupt(call, reply, partyFault{Wrong: true})
+				}
+			}}, err)
 		})
 	}
 }

@@ -109,6 +109,7 @@ const (
 	FaultRPCHang      Kind = "rpc-hang"       // endpoints of nodes and parties
 	FaultRPCOmit      Kind = "rpc-omit"       // endpoints of nodes leave out logs
 	FaultRPCForeign   Kind = "rpc-foreign"    // endpoints of nodes and parties serve another chain
+	FaultAttack       Kind = "attack"         // nodes, parties; Attack
 	FaultReshare      Kind = "resharing"      // parties get the key; has no duration
 )
 
@@ -149,6 +150,7 @@ type Fault struct {
 	Delay     time.Duration
 	Depth     int
 	Keep      bool
+	Attack    Attack
 }
 
 // ofChain reports whether the fault concerns the chain and no host.
@@ -210,6 +212,9 @@ func (p Plan) Validate() error {
 func (p Plan) check(f Fault) error {
 	if f.Kind == FaultReorg && f.Depth < 1 {
 		return errors.New("a reorg needs a depth")
+	}
+	if f.Kind == FaultAttack && f.Attack == nil {
+		return errors.New("an attack needs a strategy")
 	}
 	if f.ofChain() || f.Kind == FaultFeeSpike {
 		return nil

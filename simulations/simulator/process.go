@@ -120,35 +120,29 @@ var errProcessEnded = messages.NewError(messages.CodeShuttingDown, "call", "this
 
 // call sends a request. With a flow, requests arrive in order.
 func (p *Process) call(to, topic string, request any, on *flow) <-chan response {
-	p.net.observe(request)
 	responses := make(chan response, 1)
-	deliverTo := func(r response) func(*Process) {
-		return func(running *Process) {
-			if running == p {
-				responses <- r
-			}
-		}
-	}
-	p.net.send(packet{from: p.name, sender: p, to: to, flow: on, reliable: true,
-		deliver: func(there *Process) {
+	p.net.post(Message{From: p.name, To: to, Topic: topic, Body: request},
+		packet{sender: p, flow: on, reliable: true}, func(there *Process, request any) {
 			respond := func(value any, err error) {
-				p.net.observe(value)
-				p.net.send(packet{from: to, sender: there, to: p.name, reliable: true,
-					deliver: deliverTo(response{value, err})})
+				p.net.post(Message{From: to, To: p.name, Topic: topic, Response: true, Body: value},
+					packet{sender: there, reliable: true}, func(running *Process, value any) {
+						if running == p {
+							responses <- response{value, err}
+						}
+					})
 			}
 			if handle := there.handler(topic); handle != nil {
 				handle(p.name, request, respond)
 				return
 			}
 			respond(nil, fmt.Errorf("call %s at %s: connection refused", topic, to))
-		}})
+		})
 	return responses
 }
 
 // Send sends a message without a response. Messages to a host arrive in order. They are lost if the
 // link is cut.
 func (p *Process) Send(to, topic string, message any) {
-	p.net.observe(message)
 	p.mu.Lock()
 	on := p.flows[to]
 	if on == nil || on.broken(p.net) {
@@ -156,10 +150,15 @@ func (p *Process) Send(to, topic string, message any) {
 		p.flows[to] = on
 	}
 	p.mu.Unlock()
-	p.net.send(packet{from: p.name, sender: p, to: to, flow: on, reliable: true,
-		deliver: func(there *Process) {
+	p.tell(to, topic, message, packet{sender: p, flow: on, reliable: true})
+}
+
+// tell sends a message without a response in a packet.
+func (p *Process) tell(to, topic string, message any, in packet) {
+	p.net.post(Message{From: p.name, To: to, Topic: topic, Body: message}, in,
+		func(there *Process, message any) {
 			if handle := there.handler(topic); handle != nil {
 				handle(p.name, message, func(any, error) {})
 			}
-		}})
+		})
 }
