@@ -53,10 +53,10 @@ latencies: sim-bin ## simulations/LATENCIES.md: each built-in scenario with keys
 
 check: need-gcc node rules ## what CI runs
 	$(MAKE) --jobs=2 $(MODULES) $(GOLANGCI)
-	$(MAKE) --jobs=3 --output-sync race test documents contracts lint
+	$(MAKE) --jobs=3 --output-sync race test documents contracts lint replay
 
 LONGER := keys kills partitions members upgrade faults drills pages ceremonies handovers nocgo \
-	race-nodes race-networks race-simulations services starters installs chains fuzz
+	race-nodes race-networks race-simulations repeats defects services starters installs chains fuzz
 verify: ## check and all longer tests, or the targets that VERIFY names; at the end, what failed
 	.ci/verify $(or $(VERIFY),check $(LONGER))
 
@@ -90,6 +90,10 @@ documents: need-gcc node ## the commands in README and the two tutorials, in new
 	.ci/go with $(MAKE) build # what the clones take over
 	$(DOCUMENTS) 'BlocksRun/^(README|messages_contracts|bootstrap_OPERATING)'
 
+replay: ## a seed of the simulator repeats exactly, and a failure shrinks
+	.ci/go with $(MAKE) sim-bin
+	.ci/go test -tags verify -count 1 ./simulations/overlay -run TestReplay
+
 # ---- longer tests, of at most ten minutes each; their files have the build tag verify ---------
 
 VERIFYING := .ci/go test -tags npm,verify -count 1 -timeout 10m -v
@@ -116,6 +120,13 @@ ceremonies: ## key ceremonies in virtual time: a kill after each change, random 
 
 handovers: ## simulated networks whose keys are handed over, and votes counted, under random faults
 	$(VERIFYING) -run 'ManyHandovers|ManyTallies' ./simulations/simulator
+
+repeats: ## 100 seeds of the simulator repeat and 50 differ; its runtime with the next Go
+	.ci/go with $(MAKE) sim-bin
+	$(VERIFYING) -run 'Repeat|Differ' ./simulations/overlay
+
+defects: ## a defect is planted for each invariant, found within 50 seeds, and shrunk
+	$(VERIFYING) -run Defects ./simulations/overlay
 
 nocgo: $(MODULES) with-chromium ## all Go tests without cgo
 	CGO_ENABLED=0 .ci/go test ./...

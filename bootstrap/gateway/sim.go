@@ -129,8 +129,11 @@ func simShrinkCommand() *cobra.Command {
 		Args: cli.Exactly(1),
 	}
 	out := shrink.Flags().String("out", "", "the scenario file; default RUN/shrunk.yaml")
+	invariant := shrink.Flags().String("invariant", "", "number of the one that must stay broken; "+
+		"default: the first failure in the report")
 	shrink.RunE = func(cmd *cobra.Command, args []string) error {
-		return runSimulator(cmd, cmd.OutOrStdout(), "--shrink", args[0], "--out", *out)
+		return runSimulator(cmd, cmd.OutOrStdout(), "--shrink", args[0], "--out", *out,
+			"--invariant", *invariant)
 	}
 	return shrink
 }

@@ -6,7 +6,7 @@
 //	gateway-sim --scenario NAME|FILE --seed N | --seeds A..B [--policy KEY=VALUE,..] [--brief]
 //		[--out DIR] [-o json]
 //	gateway-sim --replay DIR [--until EVENT]
-//	gateway-sim --shrink DIR [--out FILE]
+//	gateway-sim --shrink DIR [--invariant N] [--out FILE]
 //	gateway-sim --request ID --report DIR
 //	gateway-sim --compare DIR --with DIR [-o json]
 //	gateway-sim --plot DIR REPORT..
@@ -146,6 +146,7 @@ func newFlags(o *options, progress io.Writer) *flag.FlagSet {
 	flags.StringVar(&o.replay, "replay", "", "folder of a run to repeat and tell")
 	flags.StringVar(&o.until, "until", "", "the last event to tell: its number, name or time")
 	flags.StringVar(&o.shrink, "shrink", "", "folder of a run in which something is broken")
+	flags.StringVar(&o.invariant, "invariant", "", "number of the one that must stay broken")
 	flags.BoolVar(&o.brief, "brief", false, "keep no history and timeline of seeds that held")
 	flags.StringVar(&o.compare, "compare", "", "folder of a run or sweep to compare")
 	flags.StringVar(&o.with, "with", "", "folder of the other one")

@@ -23,7 +23,7 @@ type options struct {
 	named, seed, seeds, output, out string
 	request, of                     string // a request, and the run that has it
 	replay, until                   string // a run, and the last event of its story
-	shrink                          string // a run
+	shrink, invariant               string // a run, and what must stay broken
 	policy                          string // settings that replace those of the scenario
 	compare, with                   string // folders
 	revision                        string // that the program must have

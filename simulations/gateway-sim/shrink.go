@@ -9,6 +9,7 @@ import (
 	"os/signal"
 	"path/filepath"
 	"slices"
+	"strings"
 	"syscall"
 
 	"kmsgateway/simulations/report"
@@ -59,10 +60,13 @@ func (s *shrinker) smallest(o options) (small scenario.Scenario, err error) {
 	if err != nil {
 		return small, err
 	}
-	if saved.Exit != report.ExitBroken {
-		return small, fmt.Errorf("nothing is broken in %s", o.shrink)
+	at := slices.IndexFunc(saved.Reasons, func(r report.Reason) bool {
+		return o.invariant == "" || strings.HasPrefix(r.What, "invariant "+o.invariant+" ")
+	})
+	if saved.Exit != report.ExitBroken || at < 0 {
+		return small, fmt.Errorf("%s has no such failure: see its summary.md", o.shrink)
 	}
-	s.what = saved.Reasons[0].What
+	s.what = saved.Reasons[at].What
 	if s.program, err = os.Executable(); err != nil {
 		return small, fmt.Errorf("find this program: %w", err)
 	}
