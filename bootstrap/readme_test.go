@@ -14,7 +14,7 @@ import (
 
 // pages are the documents whose command blocks are run, from the root of the tree.
 var pages = []string{"README.md", "messages/contracts/README.md", operating, "simulations/README.md",
-	"bootstrap/CERTIFICATES.md", secretsPage, chainsPage, "bootstrap/packages/chart/README.md"}
+	"simulations/POLICIES.md", "simulations/ATTACKS.md", "bootstrap/CERTIFICATES.md", secretsPage, chainsPage, "bootstrap/packages/chart/README.md"}
 
 // tutorial has the pages for authors of dApps: each continues the one before, in the same project.
 var tutorial = []string{"messages/contracts/README.md", "messages/contracts/docs/recipes.md",
