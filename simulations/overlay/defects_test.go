@@ -42,8 +42,8 @@ var defects = []defect{
 		"\nif PLANTED { _ = b.TxSender.Broadcast(ctx, tx.Tx) }")}},
 	{"retry-after-minutes", 10, "crashes.yaml", []edit{after("actors/dispatch/scheduler.go",
 		"after(attempt uint32, rand *rand.Rand) time.Duration {", "if PLANTED { return 2 * time.Minute };")}},
-	{"party-decrypts-a-second-sum", 11, "late-ballots.yaml", []edit{{"actors/party/sum.go",
-		"t.binding, t.cost = a.App, true,", "t.binding, t.cost = a.App, !PLANTED,"}}},
+	{"party-decrypts-a-second-sum", 11, "late-ballots.yaml", []edit{after("actors/party/sum.go",
+		"err := s.journal.Attest(id, now)", "\nif PLANTED { return nil }")}},
 	{"snapshot-folder-is-not-synced", 0, "power-loss", []edit{after("cluster/ledger/store.go",
 		") (raft.SnapshotSink, error) {", "if PLANTED { s.sync = func(string) error { return nil } };")}},
 }

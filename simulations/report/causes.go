@@ -31,7 +31,8 @@ func Causes(run Run, what string) (lines []string) {
 		named := strings.HasPrefix(broken.Why, fmt.Sprintf("request %d:", e.fact.Request.Number))
 		switch {
 		case e.number == 0:
-		case e.at < 0 || told[first] || len(told) == maxCauses || !named && !troubled(e.fact):
+		case e.at < 0 || told[first] || len(told) == maxCauses || measures(e.fact),
+			!named && !troubled(e.fact):
 			continue
 		default:
 			told[first] = true

@@ -80,7 +80,10 @@ func describe(f messages.Fact) string {
 	if !f.Block.IsZero() {
 		parts = append(parts, fmt.Sprintf("block %d", f.Block.Number))
 	}
-	parts = append(parts, string(f.Code), strings.Join(strings.Fields(f.Detail), " "))
+	if !strings.HasPrefix(f.Detail, string(f.Code)) {
+		parts = append(parts, string(f.Code))
+	}
+	parts = append(parts, strings.Join(strings.Fields(f.Detail), " "))
 	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), ", ")
 }
 

@@ -5,9 +5,9 @@ topology:
   parties: [eu-west, us-east, ap-south]
   threshold: 2
 keys: {members: 3}
-load: {requests: 2, tallies: {count: 1, ballots: 20, closes: 20s}}
+load: {requests: 2, tallies: {count: 1, ballots: 10, closes: 10s}}
 faults:
-  - {mode: reorg, from: 22s, depth: 6}
+  - {mode: reorg, from: 11500ms, depth: 6}
 policy: {ask_first: 3}
 draws: {arrivals: exponential, faults: uniform, shift: 1s}
-horizon: 50s
+horizon: 100s
