@@ -17,15 +17,16 @@ func factsOfFirst(h History, name messages.FactName) (found []HostFact) {
 	return found
 }
 
-// TestPolicyDecidesWhoIsAskedWhenAndFromWhere has a silent party among the first three of five.
+// TestPolicyDecidesWhoIsAskedWhenAndFromWhere has two silent parties among the first four of five.
 func TestPolicyDecidesWhoIsAskedWhenAndFromWhere(t *testing.T) {
 	plan := smallPlan(3, 1)
 	plan.Topology.Parties = []messages.Region{"ap-south", "ap-south", "ap-south", "eu-west", "eu-west"}
+	plan.Topology.Threshold = 3
 	plan.Faults = []Fault{{Kind: FaultSilent, Targets: []string{"p1", "p2"}, For: 5 * time.Second}}
-	plan.Policy = Policy{AskFirst: 3, AskNextAfter: 1300 * time.Millisecond, RequestsIn: "ap-south", ProxiesIn: "us-east"}
+	plan.Policy = Policy{AskFirst: 4, AskNextAfter: 1300 * time.Millisecond, RequestsIn: "ap-south", ProxiesIn: "us-east"}
 	h := simulate(t, 1, plan)
 	asked := factsOfFirst(h, messages.FactShareRequested)
-	if len(asked) != 5 || !asked[2].At.Equal(asked[0].At) || asked[3].At.Sub(asked[0].At) != plan.Policy.AskNextAfter ||
+	if len(asked) != 5 || !asked[3].At.Equal(asked[0].At) || asked[4].At.Sub(asked[0].At) != plan.Policy.AskNextAfter ||
 		asked[0].Host != "n3" {
 		t.Errorf("asked: %+v", asked)
 	}
