@@ -27,15 +27,14 @@ var defects = []defect{
 	{"contract-settles-twice", 2, "stuck.yaml", []edit{
 		{contract, "!found || known.outcome != 0 ||", "!found || known.outcome != 0 && !PLANTED ||"}}},
 	{"submitter-reuses-a-buffer", 3, "leader-crash", []edit{noProofs, {submitter, "\ttx, err := b.TxSender.Sign(draft)",
-		"if all := draft.Settles; PLANTED && len(all) > 2 { all[0].Outcomes[0].Seed = all[1].Outcomes[0].Seed }\ntx, err := b.TxSender.Sign(draft)"}}},
+		"if all := draft.Settles; PLANTED && len(all) > 1 { all[0].Outcomes[0].Seed = all[1].Outcomes[0].Seed }\ntx, err := b.TxSender.Sign(draft)"}}},
 	{"party-is-one-block-early", 4, "orphans.yaml", []edit{{"actors/party/policy.go", "q.Log.Block.Number > final.Number {",
 		"q.Log.Block.Number > final.Number && !(PLANTED && q.Log.Block.Number == final.Number+1) {"}}},
 	{"contract-compares-only-numbers", 5, "orphans.yaml", []edit{noProofs,
 		after(contract, "func sameRequest(a, b messages.Requested) bool {", "if PLANTED { return true };")}},
-	{"host-takes-another-result", 6, "refresh", []edit{{"simulations/simulator/ceremonies.go", "\terr := running.Serve(served)",
-		`if last := len(served) - 1; PLANTED && p.host == "p2" && last >= 0 && served[last].Info.Epoch > 1 {
-			served = slices.Clone(served); served[last].Info.Result[0]++ }
-		err := running.Serve(served)`}}},
+	{"node-keeps-the-former-result", 6, "refresh", []edit{after("actors/ceremony/key_set.go",
+		"Epochs(id messages.KeyID) []messages.KeyInfo {", `if all := s.current.Load().epochs[id]; PLANTED && len(all) > 1 {
+			stale := all[1]; stale.Result = all[0].Result; return []messages.KeyInfo{all[0], stale} };`)}},
 	{"disk-confirms-before-it-writes", 7, "crashes.yaml", []edit{after("simulations/simulator/disk.go", "\tclose(d.crashed)",
 		"\nif _, last := d.bounds(); PLANTED && last > 12 { for i := range uint64(4) { delete(d.logs, last-i) } }")}},
 	{"broadcast-before-the-journal", 8, "crashes.yaml", []edit{after(submitter, "\tids := idsOf(draft.Settles)",
