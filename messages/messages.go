@@ -25,6 +25,9 @@ type Sent struct {
 	Requests []RequestID
 }
 
+// Superseded reports that the ledger has released these requests from their transaction.
+type Superseded struct{ Requests []RequestID }
+
 // Unwound reports that the ledger moved back to a block. Requests above it are removed or open
 // again.
 type Unwound struct{ To BlockRef }

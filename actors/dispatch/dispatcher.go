@@ -90,7 +90,8 @@ func (d *Dispatcher) Health() messages.Health {
 
 // dispatcherActor is the mailbox of a Dispatcher. It never waits, so it has no workers.
 //
-// Handles: Admitted, UserAdmitted, Sent, Closed, Unwound, MemberTable, DecryptDeferred, its timers.
+// Handles: Admitted, UserAdmitted, Sent, Superseded, Closed, Unwound, MemberTable, DecryptDeferred,
+// its timers.
 // Sends: Decrypt and DecryptUser to the request's virtual actor.
 // On restart: reads all open rows from the ledger and sends them as if for the first time.
 type dispatcherActor struct {
@@ -127,6 +128,10 @@ func (a *dispatcherActor) Receive(ctx actor.Context) {
 	case messages.Sent:
 		for _, id := range msg.Requests {
 			a.scheduler.sent(id, now)
+		}
+	case messages.Superseded:
+		for _, id := range msg.Requests {
+			a.scheduler.superseded(id, now)
 		}
 	case messages.Closed:
 		a.scheduler.ended(msg.Request, now)

@@ -176,6 +176,13 @@ func (s *scheduler) awaitTx(entry *row, now time.Time) {
 	s.wait(entry, now.Add(s.backoff.after(lastAttempt, s.rand)))
 }
 
+// superseded makes a row due that was set aside for a transaction.
+func (s *scheduler) superseded(id messages.RequestID, now time.Time) {
+	if entry := s.rows[id]; entry != nil && !entry.inFlight {
+		s.wait(entry, now)
+	}
+}
+
 // releaseSlot frees the node's slot if the row is in flight.
 func (s *scheduler) releaseSlot(entry *row) {
 	if entry.inFlight {

@@ -2,6 +2,7 @@ package simulator
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -147,6 +148,14 @@ func rejectedByPolicy(t *testing.T, h History) {
 // superseded expects that a leader superseded a transaction of another node.
 func superseded(t *testing.T, h History) {
 	t.Helper()
+	for _, released := range h.Facts {
+		if released.Fact.Name == messages.FactSuperseded && !slices.ContainsFunc(h.Facts, func(f HostFact) bool {
+			return f.Fact.Name == messages.FactDecryptPosted && f.Fact.Request == released.Fact.Request &&
+				f.At.Sub(released.At).Abs() < time.Second
+		}) {
+			t.Errorf("seed %d: request %d is not dispatched when it is superseded", h.Seed, released.Fact.Request.Number)
+		}
+	}
 	for _, entry := range h.Ledgers[0].Entries {
 		if _, is := entry.Entry.(messages.Supersede); is {
 			return

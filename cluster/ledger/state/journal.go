@@ -100,20 +100,20 @@ func (s *State) bump(e messages.Bump) error {
 //
 // Two Supersedes of one request are at least e.After blocks apart, even across an Unwind: the
 // request must be sent again in between, and SentAt is the highest cursor so far.
-func (s *State) supersede(e messages.Supersede) error {
+func (s *State) supersede(e messages.Supersede) ([]any, error) {
 	slot, ok := s.open(e.Sender, e.Nonce)
 	if !ok || (*slot).tx.Superseded {
-		return conflict("supersede", "nonce %d of %s is not open or superseded", e.Nonce, e.Sender)
+		return nil, conflict("supersede", "nonce %d of %s is not open or superseded", e.Nonce, e.Sender)
 	}
 	tx := (*slot).tx
 	if s.cursor.Number < tx.SentAt || s.cursor.Number-tx.SentAt < e.After {
-		return conflict("supersede", "nonce %d of %s was sent at block %d, the cursor is %s, want %d "+
-			"blocks", e.Nonce, e.Sender, tx.SentAt, s.cursor, e.After)
+		return nil, conflict("supersede", "nonce %d of %s was sent at block %d, the cursor is %s, "+
+			"want %d blocks", e.Nonce, e.Sender, tx.SentAt, s.cursor, e.After)
 	}
 	s.addClaims(*slot, -1)
 	tx.Superseded = true
 	*slot = &journaled{tx: tx}
-	return nil
+	return []any{messages.Superseded{Requests: tx.Requests}}, nil
 }
 
 // endNonces ends all nonces below the account's on-chain nonce at a block. Requests that they left

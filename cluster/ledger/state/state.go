@@ -97,7 +97,7 @@ func (s *State) Apply(entry messages.Entry) (updates []any, err error) {
 	case messages.Bump:
 		return nil, s.bump(e)
 	case messages.Supersede:
-		return nil, s.supersede(e)
+		return s.supersede(e)
 	case messages.Close:
 		return s.close(e)
 	case messages.AdmitUser:
