@@ -261,7 +261,8 @@ func (s *scheduler) attempt(entry *row, now time.Time, lookup lookup, post post)
 	}
 	entry.attempt++
 	entry.failed++
-	entry.due = now.Add(max(s.backoff.after(entry.failed, s.rand), entry.source.queue.limiter.timeout()))
+	backoff := s.backoff.after(entry.failed, s.rand)
+	entry.due = now.Add(max(backoff, entry.source.queue.limiter.timeout()))
 	flights.push(entry)
 	post(requested, entry.attempt)
 }

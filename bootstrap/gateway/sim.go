@@ -86,13 +86,14 @@ func simRunCommand() *cobra.Command {
 	flags.String("seed", "", "a single seed; default: the scenario's first")
 	flags.String("seeds", "", "several seeds: A..B, or N seeds from the scenario's first on")
 	flags.String("policy", "", "settings of the scenario's section policy, such as ask_next_after=2s")
+	flags.String("baseline", "", "folder in which the seeds also run without --policy, to compare")
 	flags.String("out", "", "folder of the report; default gateway-data/sim/NAME/seed-N")
 	flags.String("revision", "", "refuse to run if the simulator was built from another revision")
 	var form output
 	form.flag(run)
 	run.RunE = func(cmd *cobra.Command, args []string) error {
 		options := []string{"--scenario", args[0]}
-		for _, name := range []string{"seed", "seeds", "policy", "out", "revision"} {
+		for _, name := range []string{"seed", "seeds", "policy", "baseline", "out", "revision"} {
 			if value := flags.Lookup(name).Value.String(); value != "" {
 				options = append(options, "--"+name, value)
 			}

@@ -72,8 +72,8 @@ func lieToOne([]string, *rand.Rand) simulator.Strategy {
 	}
 }
 
-// collude has one party lie at a time while the others earn trust. When it has lied three times, the
-// next one begins.
+// collude has one party lie at a time while the others earn trust. When it has lied three times,
+// the next one begins.
 func collude(hosts []string, _ *rand.Rand) simulator.Strategy {
 	lies := 0
 	return func(m simulator.Message) simulator.Action {

@@ -4,7 +4,7 @@
 //
 //	gateway-sim --list | --schema
 //	gateway-sim --scenario NAME|FILE --seed N | --seeds A..B [--policy KEY=VALUE,..] [--brief]
-//		[--out DIR] [-o json]
+//		[--baseline DIR] [--out DIR] [-o json]
 //	gateway-sim --replay DIR [--until EVENT]
 //	gateway-sim --shrink DIR [--invariant N] [--out FILE]
 //	gateway-sim --request ID --report DIR
@@ -62,6 +62,8 @@ func run(args []string, out, progress io.Writer) int {
 		err = latencies(o, progress)
 	case o.shrink != "":
 		return shrink(o, out, progress)
+	case o.baseline != "":
+		return againstBaseline(o, out, progress)
 	case o.seeds != "":
 		return sweep(o, out, progress)
 	default:
@@ -155,6 +157,7 @@ func newFlags(o *options, progress io.Writer) *flag.FlagSet {
 	flags.StringVar(&o.revision, "revision", "", "refuse to run if the program has another revision")
 	flags.StringVar(&o.named, "scenario", "", "a built-in name or a file")
 	flags.StringVar(&o.policy, "policy", "", "settings of the section policy: KEY=VALUE,..")
+	flags.StringVar(&o.baseline, "baseline", "", "folder for the seeds without --policy, to compare")
 	flags.StringVar(&o.seed, "seed", "", "one seed; default: the scenario's first")
 	flags.StringVar(&o.seeds, "seeds", "", "a sweep: A..B, or N from the scenario's first seed on")
 	flags.StringVar(&o.out, "out", "", "folder of the report; default: gateway-data/sim/...")

@@ -25,6 +25,7 @@ type options struct {
 	replay, until                   string // a run, and the last event of its story
 	shrink, invariant               string // a run, and what must stay broken
 	policy                          string // settings that replace those of the scenario
+	baseline                        string // folder for the same seeds without them
 	compare, with                   string // folders
 	revision                        string // that the program must have
 	plot                            string // folder for plots of the reports
@@ -52,6 +53,8 @@ func parse(args []string, progress io.Writer) (o options, err error) {
 		return o, fmt.Errorf("-o is text or json, not %q", o.output)
 	case o.seed != "" && o.seeds != "":
 		return o, errors.New("--seed or --seeds, not both")
+	case o.baseline != "" && (o.policy == "" || o.seeds == "" || o.baseline == o.out):
+		return o, errors.New("--baseline needs --policy, --seeds, and another folder than --out")
 	case o.revision != "" && o.revision != revision:
 		return o, fmt.Errorf("--revision: this program is of revision %s, not %s: check that one out "+
 			"and run make build sim-bin", revision, o.revision)

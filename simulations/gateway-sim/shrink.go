@@ -96,7 +96,8 @@ func (s *shrinker) fails(ctx context.Context, candidate *scenario.Scenario) bool
 		if ctx.Err() != nil {
 			s.err = errors.New("interrupted")
 		}
-		if slices.ContainsFunc(row.Result.Reasons, func(r report.Reason) bool { return r.What == s.what }) {
+		same := func(r report.Reason) bool { return r.What == s.what }
+		if slices.ContainsFunc(row.Result.Reasons, same) {
 			candidate.Seeds.First = row.Seed
 			fmt.Fprintf(s.progress, "seed %d fails with %s\n", row.Seed, candidate.Size())
 			return true
@@ -106,7 +107,9 @@ func (s *shrinker) fails(ctx context.Context, candidate *scenario.Scenario) bool
 }
 
 // write writes the scenario below a comment with the causes, and prints that.
-func (s *shrinker) write(o options, small scenario.Scenario, h simulator.History, out io.Writer) error {
+func (s *shrinker) write(
+	o options, small scenario.Scenario, h simulator.History, out io.Writer,
+) error {
 	causes := report.Causes(report.Run{Scenario: small, Seed: small.Seeds.First, History: h}, s.what)
 	text, err := small.YAML()
 	if err != nil {

@@ -56,6 +56,33 @@ func sweep(o options, out, progress io.Writer) int {
 	return total.Exit
 }
 
+// againstBaseline runs the seeds without the settings of --policy and with them, and compares.
+func againstBaseline(o options, out, progress io.Writer) int {
+	base := o
+	base.policy, base.out = "", o.baseline
+	base, err := base.withScenario()
+	if err != nil {
+		fmt.Fprintln(progress, "gateway-sim:", err)
+		return exitUsage
+	}
+	status := 0
+	for _, side := range []options{base, o} {
+		exit := sweep(side, progress, progress)
+		if exit == report.ExitFailed {
+			return exit
+		}
+		if status != report.ExitBroken && exit != report.ExitHeld {
+			status = exit
+		}
+	}
+	o.compare, o.with = base.out, o.out
+	if err := compare(out, o); err != nil {
+		fmt.Fprintln(progress, "gateway-sim:", err)
+		return report.ExitFailed
+	}
+	return status
+}
+
 // runSeeds runs the seeds, and prints the result of each.
 func runSeeds(ctx context.Context, o options, progress io.Writer) ([]report.SeedRow, error) {
 	program, err := os.Executable()

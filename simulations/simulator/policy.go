@@ -22,7 +22,7 @@ type Policy struct {
 	RequestsIn    messages.Region `yaml:"requests_in,omitempty" validate:"omitempty,label"`
 	ProxiesIn     messages.Region `yaml:"proxies_in,omitempty" validate:"omitempty,label"`
 	Election      time.Duration   `yaml:"election,omitempty" validate:"omitempty,min=10ms,max=1m"`
-	SnapshotAfter uint64          `yaml:"snapshot_after,omitempty" validate:"omitempty,min=8,max=65536"`
+	SnapshotAfter uint64          `yaml:"snapshot_after,omitempty" validate:"omitempty,min=8,max=4096"`
 }
 
 // ofCore returns the policy as a node takes it.

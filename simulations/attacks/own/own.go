@@ -1,5 +1,5 @@
-// Package own stands for a researcher's attacks. `make sim-bin ATTACKS=FOLDER` compiles the Go files
-// of that folder in place of this one.
+// Package own stands for a researcher's attacks. `make sim-bin ATTACKS=FOLDER` compiles the Go
+// files of that folder in place of this one.
 package own
 
 import "kmsgateway/simulations/simulator"
