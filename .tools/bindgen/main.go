@@ -12,6 +12,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 
 	"github.com/ethereum/go-ethereum/accounts/abi/abigen"
@@ -75,5 +76,21 @@ func generate(artifacts string) ([]byte, error) {
 		bytecodes = append(bytecodes, read.Bytecode)
 	}
 	code, err := abigen.BindV2(names, abis, bytecodes, packageName, nil, nil)
-	return []byte(code), err
+	return []byte(withoutRepeatedOutputs(code)), err
+}
+
+// outputType matches the struct for the results of a function, with its comment.
+var outputType = regexp.MustCompile(`(?m)^(//.*\n)+type \w+Output struct \{\n(\t.*\n)+\}\n\n`)
+
+// withoutRepeatedOutputs keeps the first of equal structs. abigen names them after the function
+// alone, so two contracts that inherit one function get the same declaration twice.
+func withoutRepeatedOutputs(code string) string {
+	seen := map[string]bool{}
+	return outputType.ReplaceAllStringFunc(code, func(declaration string) string {
+		if seen[declaration] {
+			return ""
+		}
+		seen[declaration] = true
+		return declaration
+	})
 }

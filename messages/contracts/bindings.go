@@ -24,6 +24,18 @@ var (
 	_ = abi.ConvertType
 )
 
+// Alarm is an auto generated low-level Go binding around an user-defined struct.
+type Alarm struct {
+	App         common.Address
+	DueAt       *big.Int
+	CallbackGas *big.Int
+	State       uint8
+	Coins       *big.Int
+	Fee         *big.Int
+	RefundTo    common.Address
+	Data        []byte
+}
+
 // Attestation is an auto generated low-level Go binding around an user-defined struct.
 type Attestation struct {
 	KeyId     [32]byte
@@ -123,6 +135,1707 @@ type TallySettings struct {
 	Choices     uint8
 	Weighted    bool
 	CallbackGas *big.Int
+}
+
+// AlarmContractMetaData contains all meta data concerning the AlarmContract contract.
+var AlarmContractMetaData = bind.MetaData{
+	ABI: "[{\"inputs\":[{\"internalType\":\"address\",\"name\":\"governor_\",\"type\":\"address\"},{\"internalType\":\"uint64\",\"name\":\"delay_\",\"type\":\"uint64\"},{\"internalType\":\"address\",\"name\":\"treasury_\",\"type\":\"address\"},{\"internalType\":\"uint96\",\"name\":\"feeRate_\",\"type\":\"uint96\"}],\"stateMutability\":\"nonpayable\",\"type\":\"constructor\"},{\"inputs\":[],\"name\":\"GatewayAddressMissing\",\"type\":\"error\"},{\"inputs\":[{\"internalType\":\"bytes32\",\"name\":\"alarm\",\"type\":\"bytes32\"}],\"name\":\"GatewayAlarmCallbackFailed\",\"type\":\"error\"},{\"inputs\":[{\"internalType\":\"uint256\",\"name\":\"length\",\"type\":\"uint256\"}],\"name\":\"GatewayAlarmDataTooLong\",\"type\":\"error\"},{\"inputs\":[{\"internalType\":\"bytes32\",\"name\":\"alarm\",\"type\":\"bytes32\"},{\"internalType\":\"enumAlarmState\",\"name\":\"state\",\"type\":\"uint8\"}],\"name\":\"GatewayAlarmNotPending\",\"type\":\"error\"},{\"inputs\":[{\"internalType\":\"bytes32\",\"name\":\"alarm\",\"type\":\"bytes32\"},{\"internalType\":\"address\",\"name\":\"app\",\"type\":\"address\"}],\"name\":\"GatewayAlarmOfAnotherApp\",\"type\":\"error\"},{\"inputs\":[{\"internalType\":\"uint256\",\"name\":\"dueAt\",\"type\":\"uint256\"},{\"internalType\":\"uint256\",\"name\":\"earliest\",\"type\":\"uint256\"},{\"internalType\":\"uint256\",\"name\":\"latest\",\"type\":\"uint256\"}],\"name\":\"GatewayAlarmTimeInvalid\",\"type\":\"error\"},{\"inputs\":[{\"internalType\":\"uint256\",\"name\":\"possibleAt\",\"type\":\"uint256\"}],\"name\":\"GatewayAlarmTooEarly\",\"type\":\"error\"},{\"inputs\":[{\"internalType\":\"uint256\",\"name\":\"possibleBefore\",\"type\":\"uint256\"}],\"name\":\"GatewayAlarmTooLate\",\"type\":\"error\"},{\"inputs\":[{\"internalType\":\"uint256\",\"name\":\"limit\",\"type\":\"uint256\"}],\"name\":\"GatewayCallbackGasInvalid\",\"type\":\"error\"},{\"inputs\":[{\"internalType\":\"uint256\",\"name\":\"available\",\"type\":\"uint256\"},{\"internalType\":\"uint256\",\"name\":\"needed\",\"type\":\"uint256\"}],\"name\":\"GatewayCallbackGasMissing\",\"type\":\"error\"},{\"inputs\":[{\"internalType\":\"bytes\",\"name\":\"reason\",\"type\":\"bytes\"}],\"name\":\"GatewayChangeFailed\",\"type\":\"error\"},{\"inputs\":[],\"name\":\"GatewayChangeInvalid\",\"type\":\"error\"},{\"inputs\":[{\"internalType\":\"uint256\",\"name\":\"executableAt\",\"type\":\"uint256\"}],\"name\":\"GatewayChangeTooEarly\",\"type\":\"error\"},{\"inputs\":[{\"internalType\":\"uint256\",\"name\":\"executableUntil\",\"type\":\"uint256\"}],\"name\":\"GatewayChangeTooLate\",\"type\":\"error\"},{\"inputs\":[{\"internalType\":\"bytes32\",\"name\":\"change\",\"type\":\"bytes32\"}],\"name\":\"GatewayChangeUnknown\",\"type\":\"error\"},{\"inputs\":[{\"internalType\":\"address\",\"name\":\"caller\",\"type\":\"address\"}],\"name\":\"GatewayNotGovernor\",\"type\":\"error\"},{\"inputs\":[{\"internalType\":\"address\",\"name\":\"account\",\"type\":\"address\"}],\"name\":\"GatewayNothingToWithdraw\",\"type\":\"error\"},{\"inputs\":[],\"name\":\"GatewayOnlyScheduled\",\"type\":\"error\"},{\"inputs\":[],\"name\":\"GatewayRefundAddressMissing\",\"type\":\"error\"},{\"inputs\":[{\"internalType\":\"address\",\"name\":\"account\",\"type\":\"address\"}],\"name\":\"GatewayTransferFailed\",\"type\":\"error\"},{\"inputs\":[{\"internalType\":\"uint256\",\"name\":\"paid\",\"type\":\"uint256\"},{\"internalType\":\"uint256\",\"name\":\"needed\",\"type\":\"uint256\"}],\"name\":\"GatewayUnderpriced\",\"type\":\"error\"},{\"anonymous\":false,\"inputs\":[{\"indexed\":true,\"internalType\":\"bytes32\",\"name\":\"alarm\",\"type\":\"bytes32\"}],\"name\":\"AlarmAbandoned\",\"type\":\"event\"},{\"anonymous\":false,\"inputs\":[{\"indexed\":true,\"internalType\":\"bytes32\",\"name\":\"alarm\",\"type\":\"bytes32\"},{\"indexed\":true,\"internalType\":\"address\",\"name\":\"app\",\"type\":\"address\"},{\"indexed\":false,\"internalType\":\"uint64\",\"name\":\"dueAt\",\"type\":\"uint64\"},{\"indexed\":false,\"internalType\":\"uint32\",\"name\":\"callbackGas\",\"type\":\"uint32\"},{\"indexed\":false,\"internalType\":\"uint256\",\"name\":\"coins\",\"type\":\"uint256\"},{\"indexed\":false,\"internalType\":\"uint256\",\"name\":\"fee\",\"type\":\"uint256\"}],\"name\":\"AlarmBooked\",\"type\":\"event\"},{\"anonymous\":false,\"inputs\":[{\"indexed\":true,\"internalType\":\"bytes32\",\"name\":\"alarm\",\"type\":\"bytes32\"}],\"name\":\"AlarmEnded\",\"type\":\"event\"},{\"anonymous\":false,\"inputs\":[{\"indexed\":false,\"internalType\":\"address\",\"name\":\"treasury\",\"type\":\"address\"},{\"indexed\":false,\"internalType\":\"uint96\",\"name\":\"feeRate\",\"type\":\"uint96\"}],\"name\":\"AlarmFeeChanged\",\"type\":\"event\"},{\"anonymous\":false,\"inputs\":[{\"indexed\":true,\"internalType\":\"bytes32\",\"name\":\"alarm\",\"type\":\"bytes32\"}],\"name\":\"AlarmRepeated\",\"type\":\"event\"},{\"anonymous\":false,\"inputs\":[{\"indexed\":true,\"internalType\":\"bytes32\",\"name\":\"alarm\",\"type\":\"bytes32\"},{\"indexed\":true,\"internalType\":\"address\",\"name\":\"caller\",\"type\":\"address\"},{\"indexed\":false,\"internalType\":\"bool\",\"name\":\"callbackSucceeded\",\"type\":\"bool\"}],\"name\":\"AlarmRung\",\"type\":\"event\"},{\"anonymous\":false,\"inputs\":[{\"indexed\":true,\"internalType\":\"bytes32\",\"name\":\"change\",\"type\":\"bytes32\"}],\"name\":\"ChangeCancelled\",\"type\":\"event\"},{\"anonymous\":false,\"inputs\":[{\"indexed\":true,\"internalType\":\"bytes32\",\"name\":\"change\",\"type\":\"bytes32\"},{\"indexed\":false,\"internalType\":\"bytes\",\"name\":\"action\",\"type\":\"bytes\"},{\"indexed\":false,\"internalType\":\"uint64\",\"name\":\"executableAt\",\"type\":\"uint64\"}],\"name\":\"ChangeScheduled\",\"type\":\"event\"},{\"anonymous\":false,\"inputs\":[{\"indexed\":false,\"internalType\":\"address\",\"name\":\"governor\",\"type\":\"address\"}],\"name\":\"GovernorChanged\",\"type\":\"event\"},{\"anonymous\":false,\"inputs\":[{\"indexed\":true,\"internalType\":\"address\",\"name\":\"account\",\"type\":\"address\"},{\"indexed\":false,\"internalType\":\"uint256\",\"name\":\"amount\",\"type\":\"uint256\"}],\"name\":\"Withdrawn\",\"type\":\"event\"},{\"inputs\":[{\"internalType\":\"bytes32\",\"name\":\"alarm\",\"type\":\"bytes32\"}],\"name\":\"alarmOf\",\"outputs\":[{\"components\":[{\"internalType\":\"address\",\"name\":\"app\",\"type\":\"address\"},{\"internalType\":\"uint40\",\"name\":\"dueAt\",\"type\":\"uint40\"},{\"internalType\":\"uint24\",\"name\":\"callbackGas\",\"type\":\"uint24\"},{\"internalType\":\"enumAlarmState\",\"name\":\"state\",\"type\":\"uint8\"},{\"internalType\":\"uint128\",\"name\":\"coins\",\"type\":\"uint128\"},{\"internalType\":\"uint128\",\"name\":\"fee\",\"type\":\"uint128\"},{\"internalType\":\"address\",\"name\":\"refundTo\",\"type\":\"address\"},{\"internalType\":\"bytes\",\"name\":\"data\",\"type\":\"bytes\"}],\"internalType\":\"structAlarm\",\"name\":\"\",\"type\":\"tuple\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[{\"internalType\":\"uint64\",\"name\":\"dueAt\",\"type\":\"uint64\"},{\"internalType\":\"uint32\",\"name\":\"callbackGas\",\"type\":\"uint32\"},{\"internalType\":\"uint256\",\"name\":\"coins\",\"type\":\"uint256\"},{\"internalType\":\"bytes\",\"name\":\"data\",\"type\":\"bytes\"},{\"internalType\":\"address\",\"name\":\"refundTo\",\"type\":\"address\"}],\"name\":\"book\",\"outputs\":[{\"internalType\":\"bytes32\",\"name\":\"alarm\",\"type\":\"bytes32\"}],\"stateMutability\":\"payable\",\"type\":\"function\"},{\"inputs\":[{\"internalType\":\"bytes32\",\"name\":\"change\",\"type\":\"bytes32\"}],\"name\":\"cancel\",\"outputs\":[],\"stateMutability\":\"nonpayable\",\"type\":\"function\"},{\"inputs\":[{\"internalType\":\"bytes32\",\"name\":\"alarm\",\"type\":\"bytes32\"}],\"name\":\"cancelAlarm\",\"outputs\":[],\"stateMutability\":\"nonpayable\",\"type\":\"function\"},{\"inputs\":[{\"internalType\":\"address\",\"name\":\"account\",\"type\":\"address\"}],\"name\":\"creditOf\",\"outputs\":[{\"internalType\":\"uint256\",\"name\":\"amount\",\"type\":\"uint256\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"delay\",\"outputs\":[{\"internalType\":\"uint64\",\"name\":\"\",\"type\":\"uint64\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[{\"internalType\":\"bytes32\",\"name\":\"change\",\"type\":\"bytes32\"}],\"name\":\"executableAt\",\"outputs\":[{\"internalType\":\"uint64\",\"name\":\"\",\"type\":\"uint64\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[{\"internalType\":\"bytes\",\"name\":\"action\",\"type\":\"bytes\"}],\"name\":\"execute\",\"outputs\":[],\"stateMutability\":\"nonpayable\",\"type\":\"function\"},{\"inputs\":[{\"internalType\":\"bytes32\",\"name\":\"alarm\",\"type\":\"bytes32\"}],\"name\":\"expire\",\"outputs\":[],\"stateMutability\":\"nonpayable\",\"type\":\"function\"},{\"inputs\":[{\"internalType\":\"uint32\",\"name\":\"callbackGas\",\"type\":\"uint32\"}],\"name\":\"feeOf\",\"outputs\":[{\"internalType\":\"uint256\",\"name\":\"\",\"type\":\"uint256\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"feeRate\",\"outputs\":[{\"internalType\":\"uint96\",\"name\":\"\",\"type\":\"uint96\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"fees\",\"outputs\":[{\"internalType\":\"uint128\",\"name\":\"\",\"type\":\"uint128\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"governor\",\"outputs\":[{\"internalType\":\"address\",\"name\":\"\",\"type\":\"address\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[{\"internalType\":\"bytes32\",\"name\":\"alarm\",\"type\":\"bytes32\"}],\"name\":\"ring\",\"outputs\":[{\"internalType\":\"bool\",\"name\":\"succeeded\",\"type\":\"bool\"}],\"stateMutability\":\"nonpayable\",\"type\":\"function\"},{\"inputs\":[{\"internalType\":\"bytes\",\"name\":\"action\",\"type\":\"bytes\"}],\"name\":\"schedule\",\"outputs\":[{\"internalType\":\"bytes32\",\"name\":\"change\",\"type\":\"bytes32\"}],\"stateMutability\":\"nonpayable\",\"type\":\"function\"},{\"inputs\":[{\"internalType\":\"address\",\"name\":\"treasury_\",\"type\":\"address\"},{\"internalType\":\"uint96\",\"name\":\"feeRate_\",\"type\":\"uint96\"}],\"name\":\"setFee\",\"outputs\":[],\"stateMutability\":\"nonpayable\",\"type\":\"function\"},{\"inputs\":[{\"internalType\":\"address\",\"name\":\"governor_\",\"type\":\"address\"}],\"name\":\"setGovernor\",\"outputs\":[],\"stateMutability\":\"nonpayable\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"treasury\",\"outputs\":[{\"internalType\":\"address\",\"name\":\"\",\"type\":\"address\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"waiting\",\"outputs\":[{\"internalType\":\"uint32\",\"name\":\"\",\"type\":\"uint32\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[{\"internalType\":\"address\",\"name\":\"account\",\"type\":\"address\"}],\"name\":\"withdraw\",\"outputs\":[],\"stateMutability\":\"nonpayable\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"withdrawFees\",\"outputs\":[],\"stateMutability\":\"nonpayable\",\"type\":\"function\"}]",
+	ID:  "AlarmContract",
+	Bin: "0x60a03461015457601f6125fe38819003918201601f19168301916001600160401b0383118484101761015857808492608094604052833981010312610154576100478161016c565b602082015190916001600160401b038216820361015457606061006c6040830161016c565b9101516001600160601b03811693909290848403610154576001600160a01b031690811561014557608052600480546001600160a01b031916821790556040519081527f5ffbefd23f1844198adf645535c8dce8d9f3f2f9f5e917bf4e3aa8fc90299a9090602090a16001600160a01b03168015610145577f19530708290df806edd68c4062a89d7d7bf09ec72e8184c2acd4e7bdc180b538928160409360018060a01b03199060a01b161760015582519182526020820152a160405161247d908161018182396080518181816101fc015261104a0152f35b6349acd00960e01b5f5260045ffd5b5f80fd5b634e487b7160e01b5f52604160045260245ffd5b51906001600160a01b03821682036101545756fe6080806040526004361015610012575f80fd5b5f3560e01c9081630948de591461178d5750806309c5eabe146115c85780630c340a241461157757806319f7b541146115255780631a217daa146114505780631e0d3a67146111b3578063476343ee1461112857806351cff8d9146110bf57806361d027b31461106e5780636a42b8f81461100c5780637580725014610fa95780637f47e83a14610f575780637fcb1328146107f857806382728dcc146107b2578063978bbdb9146107745780639af1d35a14610725578063b405c549146106e5578063c42cf535146105e4578063c4d252f51461049e578063c64417981461040a5763db26e34d14610103575f80fd5b346104065760207ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126104065760043567ffffffffffffffff811161040657610152903690600401611880565b9073ffffffffffffffffffffffffffffffffffffffff6004541633036103da577fffffffff00000000000000000000000000000000000000000000000000000000813581811690600485106103c6575b50167f0948de5900000000000000000000000000000000000000000000000000000000810361038d575060025b801515908161034b575b50610323576101e9368383611989565b602081519101209067ffffffffffffffff7f00000000000000000000000000000000000000000000000000000000000000001667ffffffffffffffff4216019067ffffffffffffffff82116102f657602093847fb471ec8bc9568dd2bf446b836703bd9021ffe9dfd770cdee5f089a49ac1426be928594855f526005835267ffffffffffffffff60405f20911690817fffffffffffffffffffffffffffffffffffffffffffffffff000000000000000082541617905560407fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe0601f868351978896858852818689015260608801375f878583890101015201168301019083830152030190a2604051908152f35b7f4e487b71000000000000000000000000000000000000000000000000000000005f52601160045260245ffd5b7f22222199000000000000000000000000000000000000000000000000000000005f5260045ffd5b90507f07ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff811681036102f65760051b600401806004116102f6578214155f6101d9565b7fc42cf53500000000000000000000000000000000000000000000000000000000036103be5760ff60015b166101cf565b60ff5f6103b8565b828092508560040360031b1b16165f6101a2565b7f35ed8471000000000000000000000000000000000000000000000000000000005f523360045260245ffd5b5f80fd5b346104065760207ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc36011261040657600435610445816121b1565b64ffffffffff815460a01c169162278d0083018093116102f657824210610472576104709250612225565b005b827fa843dc86000000000000000000000000000000000000000000000000000000005f5260045260245ffd5b346104065760207ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126104065760043573ffffffffffffffffffffffffffffffffffffffff6004541633036103da57805f52600560205267ffffffffffffffff60405f20541615806105c6575b61059b57805f52600560205260405f207fffffffffffffffffffffffffffffffffffffffffffffffff00000000000000008154169055805f52600660205260405f207fffffffffffffffffffffffffffffffffffffffffffffffff000000000000000081541690557fef2393afd41f32c607a123de95d703349edd33ea1d86af21535ea8040ec7d9845f80a2005b7fb434d851000000000000000000000000000000000000000000000000000000005f5260045260245ffd5b50805f52600660205267ffffffffffffffff60405f2054161561050d565b346104065760207ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126104065761061b61185d565b3033036106bd5773ffffffffffffffffffffffffffffffffffffffff168015610695576020817f5ffbefd23f1844198adf645535c8dce8d9f3f2f9f5e917bf4e3aa8fc90299a90927fffffffffffffffffffffffff00000000000000000000000000000000000000006004541617600455604051908152a1005b7f49acd009000000000000000000000000000000000000000000000000000000005f5260045ffd5b7f858770ca000000000000000000000000000000000000000000000000000000005f5260045ffd5b34610406575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc36011261040657602063ffffffff5f5416604051908152f35b34610406575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126104065760206fffffffffffffffffffffffffffffffff5f5460601c16604051908152f35b34610406575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc36011261040657602060015460a01c604051908152f35b346104065760207ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126104065760206107ee600435611b24565b6040519015158152f35b60a07ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126104065760043567ffffffffffffffff8116808203610406576024359063ffffffff82168083036104065760443560643567ffffffffffffffff81116104065761086c903690600401611880565b92906084359573ffffffffffffffffffffffffffffffffffffffff871680970361040657428611801590610f42575b610ef75782158015610eeb575b610ebf576101008511610e93578615610e6b576108cd6108c7826119fb565b856119ee565b803410610e3c5750833403943486116102f6575f549767ffffffffffffffff8960201c1667ffffffffffffffff81146102f657600101604051602081019046825230604082015267ffffffffffffffff831660608201523360808201523460a082015260c0808201523660e0820152365f6101008301375f602060e03684010101526109ad60208260e07fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe0601f36011682010103017fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe0810183528261190e565b5190209963ffffffff811663ffffffff81146102f6576bffffffffffffffff0000000063ffffffff60017fffffffffffffffffffffffffffffffffffffffff0000000000000000000000009301169360201b16911617175f5560405192610a13846118f1565b33845264ffffffffff602085019b168b5262ffffff6040850191168152606084019060018252610a7e60808601966fffffffffffffffffffffffffffffffff8a16885260a08701956fffffffffffffffffffffffffffffffff8c16875260c088019586523691611989565b9b60e086019c8d528b5f52600360205273ffffffffffffffffffffffffffffffffffffffff8060405f20975116167fffffffffffffffffffffffff000000000000000000000000000000000000000087541617865551907fffffffff0000000000000000ffffffffffffffffffffffffffffffffffffffff78ffffffffff00000000000000000000000000000000000000007bffffff000000000000000000000000000000000000000000000000008854935160c81b169360a01b1691161717845551916005831015610e0f577fffffffffffffffffffffffffffffffff000000000000000000000000000000006fffffffffffffffffffffffffffffffff60039673ffffffffffffffffffffffffffffffffffffffff957fffffff00ffffffffffffffffffffffffffffffffffffffffffffffffffffffff7cff0000000000000000000000000000000000000000000000000000000089549260e01b1691161787555116915160801b16176001840155511673ffffffffffffffffffffffffffffffffffffffff6002830191167fffffffffffffffffffffffff000000000000000000000000000000000000000082541617905501955195865167ffffffffffffffff8111610de257610c528254611a70565b601f8111610d91575b50806020988990601f8311600114610cf4575f92610ce9575b50507fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff8260011b9260031b1c19161790555b6040519384528584015260408301526060820152817f3a894107634bdde9c3bc7e067995947fa4c884e144012cc8765634eb61bd353660803393a3604051908152f35b015190508980610c74565b5f858152828120937fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe016905b818110610d7a5750908460019594939210610d43575b505050811b019055610ca6565b01517fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff60f88460031b161c19169055898080610d36565b92938c600181928786015181550195019301610d20565b81811115610c5b5797825f5260205f20601f830160051c9060208410610dda575b810199601f0160051c035f5b818110610dcd57505097610c5b565b5f8b820155600101610dbe565b5f9150610db2565b7f4e487b71000000000000000000000000000000000000000000000000000000005f52604160045260245ffd5b7f4e487b71000000000000000000000000000000000000000000000000000000005f52602160045260245ffd5b7fdf6ad79f000000000000000000000000000000000000000000000000000000005f523460045260245260445ffd5b7f1573aa6c000000000000000000000000000000000000000000000000000000005f5260045ffd5b847fccb32512000000000000000000000000000000000000000000000000000000005f5260045260245ffd5b827f484a4115000000000000000000000000000000000000000000000000000000005f5260045260245ffd5b50624c4b4083116108a8565b85600142018042116102f6576276a7004201918242116102f6577f403eff3e000000000000000000000000000000000000000000000000000000005f5260045260245260445260645ffd5b506276a70042018042116102f657861161089b565b346104065760207ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc360112610406576004355f526005602052602067ffffffffffffffff60405f205416604051908152f35b346104065760207ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126104065773ffffffffffffffffffffffffffffffffffffffff610ff561185d565b165f526002602052602060405f2054604051908152f35b34610406575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc36011261040657602060405167ffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000168152f35b34610406575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc36011261040657602073ffffffffffffffffffffffffffffffffffffffff60015416604051908152f35b346104065760207ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc360112610406576104706110f961185d565b73ffffffffffffffffffffffffffffffffffffffff81165f9081526002602052604081208054919055906123ae565b34610406575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc360112610406576104706fffffffffffffffffffffffffffffffff5f547fffffffff00000000000000000000000000000000ffffffffffffffffffffffff81165f5560601c1673ffffffffffffffffffffffffffffffffffffffff600154166123ae565b346104065760207ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc36011261040657606060e06040516111f2816118f1565b5f81525f60208201525f60408201525f838201525f60808201525f60a08201525f60c082015201526004355f52600360205260405f2060405190611235826118f1565b80549073ffffffffffffffffffffffffffffffffffffffff821683526020830164ffffffffff8360a01c16815260ff604085019362ffffff8160c81c16855260e01c169160608501926005811015610e0f57835260018101549260808601946fffffffffffffffffffffffffffffffff8516865260a087019460801c8552600373ffffffffffffffffffffffffffffffffffffffff6002850154169360c08901948552019360405180955f908054906112ed82611a70565b808552916001811690811561140657506001146113c2575b50509161131f64ffffffffff9262ffffff9594038861190e565b60e08a0196875273ffffffffffffffffffffffffffffffffffffffff6040519a60208c52511660208b0152511660408901525116606087015251906005821015610e0f576fffffffffffffffffffffffffffffffff6113be9481889773ffffffffffffffffffffffffffffffffffffffff9560808a0152511660a0880152511660c0860152511660e084015251610100808401526101208301906118ae565b0390f35b5f908152602081209092505b8183106113ea575050810160200161131f64ffffffffff611305565b6020919350806001915483858c010152019101909187926113ce565b7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff001660208087019190915292151560051b8501909201925061131f915064ffffffffff9050611305565b346104065760207ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126104065760043561148b816121b1565b805473ffffffffffffffffffffffffffffffffffffffff81168033036114f6575064ffffffffff9060a01c1691824210156114ca576104709250612225565b827f6b84b172000000000000000000000000000000000000000000000000000000005f5260045260245ffd5b837f0b429a85000000000000000000000000000000000000000000000000000000005f5260045260245260445ffd5b346104065760207ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126104065760043563ffffffff811681036104065761156f6020916119fb565b604051908152f35b34610406575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc36011261040657602073ffffffffffffffffffffffffffffffffffffffff60045416604051908152f35b346104065760207ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126104065760043567ffffffffffffffff811161040657611617903690600401611880565b73ffffffffffffffffffffffffffffffffffffffff6004541633036103da57611641368284611989565b6020815191012091825f52600560205267ffffffffffffffff60405f20541692831561059b578342106117615767ffffffffffffffff6116808561218f565b16421161172357825f92839283526005602052604083207fffffffffffffffffffffffffffffffffffffffffffffffff000000000000000081541690558160405192839283378101838152039082305af16116d96119bf565b90156116e157005b61171f906040519182917fa2263fb90000000000000000000000000000000000000000000000000000000083526020600484015260248301906118ae565b0390fd5b67ffffffffffffffff6117358561218f565b7ffac8639c000000000000000000000000000000000000000000000000000000005f521660045260245ffd5b837ffc02ec4c000000000000000000000000000000000000000000000000000000005f5260045260245ffd5b346104065760407ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc360112610406576117c461185d565b90602435906bffffffffffffffffffffffff821692838303610406573033036106bd5773ffffffffffffffffffffffffffffffffffffffff1692831561069557837f19530708290df806edd68c4062a89d7d7bf09ec72e8184c2acd4e7bdc180b538947fffffffffffffffffffffffff000000000000000000000000000000000000000060409560a01b161760015582526020820152a1005b6004359073ffffffffffffffffffffffffffffffffffffffff8216820361040657565b9181601f840112156104065782359167ffffffffffffffff8311610406576020838186019501011161040657565b907fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe0601f602080948051918291828752018686015e5f8582860101520116010190565b610100810190811067ffffffffffffffff821117610de257604052565b90601f7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe0910116810190811067ffffffffffffffff821117610de257604052565b67ffffffffffffffff8111610de257601f017fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe01660200190565b9291926119958261194f565b916119a3604051938461190e565b829481845281830111610406578281602093845f960137010152565b3d156119e9573d906119d08261194f565b916119de604051938461190e565b82523d5f602084013e565b606090565b919082018092116102f657565b63ffffffff60015460a01c911662015f9001908162015f90116102f6578181029181830414901517156102f657611a439064e8d4a51000620fffff5f54600c1c161b906119ee565b7fffffffffffffffffffffffffffffffffffffffffffffffffffffff172b5af00081019081116102f65790565b90600182811c92168015611ab7575b6020831014611a8a57565b7f4e487b71000000000000000000000000000000000000000000000000000000005f52602260045260245ffd5b91607f1691611a7f565b63ffffffff1680156102f6577fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff0190565b906fffffffffffffffffffffffffffffffff809116911601906fffffffffffffffffffffffffffffffff82116102f657565b90611b2e826121b1565b805464ffffffffff8160a01c168042106121645762278d0081018091116102f65780421015612139575060e01c60ff166005811015610e0f5781547fffffff00ffffffffffffffffffffffffffffffffffffffffffffffffffffffff167c0300000000000000000000000000000000000000000000000000000000178255600214611f03575f547fffffffffffffffffffffffffffffffffffffffffffffffffffffffff0000000063ffffffff611be6818416611ac1565b169116175f5562ffffff815460c81c1690600381016040519060208201907e52b73200000000000000000000000000000000000000000000000000000000825286602484015260406044840152825f825492611c4184611a70565b938460648501526001811690815f14611ec35750600114611e81575b50611c8f9250037fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe0810184528361190e565b82549160018401946fffffffffffffffffffffffffffffffff8654169162ffffff8560c81c165a614e20811115611e7a577fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffb1e081019081116102f657603f810290808204603f14901517156102f65760061c5b818110611e4c575050915f94929173ffffffffffffffffffffffffffffffffffffffff86959351941690f19182946040519084151582527fae48cb769c7001424d4e744b6b1a72c38f9527bc1e8fe3a11705f06a4b51521c60203393a35460801c9115611d9d57505f808080843382f1611d796119bf565b5015611d825750565b335f526002602052611d9960405f209182546119ee565b9055565b7c02000000000000000000000000000000000000000000000000000000007fffffff00ffffffffffffffffffffffffffffffffffffffffffffffffffffffff8254161790557fffffffff00000000000000000000000000000000ffffffffffffffffffffffff7bffffffffffffffffffffffffffffffff000000000000000000000000611e415f54936fffffffffffffffffffffffffffffffff8560601c16611af2565b60601b169116175f55565b7fe8beecb0000000000000000000000000000000000000000000000000000000005f5260045260245260445ffd5b505f611d01565b90505f9291925260205f20905f915b818310611ea9575050906084611c8f928201015f611c5d565b805460848488010152859350602090920191600101611e90565b60849350611c8f9592507fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff0091501682840152151560051b8201015f611c5d565b5f929192506003810160405160208101917e52b73200000000000000000000000000000000000000000000000000000000835284602483015260406044830152815f825492611f5184611a70565b938460648501526001811690815f146120f957506001146120b7575b50611f9f9250037fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe0810183528261190e565b6fffffffffffffffffffffffffffffffff60018454940154169062ffffff8460c81c165a614e208111156120b0577fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffb1e081019081116102f657603f810290808204603f14901517156102f65760061c5b818110611e4c575050915f939173ffffffffffffffffffffffffffffffffffffffff85945193167ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff115612085577f343ab72425a64c5506e3fa426c8728097c7484dbef7c64181c051a0c82ca8a2d5f80a2600190565b7f7f471312000000000000000000000000000000000000000000000000000000005f5260045260245ffd5b505f61200e565b90505f9291925260205f20905f915b8183106120df575050906084611f9f928201015f611f6d565b8054608484870101528493506020909201916001016120c6565b60849350611f9f9592507fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff0091501682840152151560051b8201015f611f6d565b7f6b84b172000000000000000000000000000000000000000000000000000000005f5260045260245ffd5b7fa843dc86000000000000000000000000000000000000000000000000000000005f5260045260245ffd5b67ffffffffffffffff62093a809116019067ffffffffffffffff82116102f657565b90815f52600360205260405f209160ff835460e01c169060058210908115610e0f5760018314158061221a575b6121e757505050565b7fdac1683d000000000000000000000000000000000000000000000000000000005f5260045215610e0f5760245260445ffd5b5060028314156121de565b9060ff815460e01c166005811015610e0f5781547fffffff00ffffffffffffffffffffffffffffffffffffffffffffffffffffffff167c040000000000000000000000000000000000000000000000000000000017825560021490811561236d5773ffffffffffffffffffffffffffffffffffffffff60026fffffffffffffffffffffffffffffffff600184015416925b0154165f5260026020526122e16fffffffffffffffffffffffffffffffff60405f20921682546119ee565b90551561230e577fa28a8019096e7d942dd9a215b60d6a4cad9ba4e1980876827629f98cf272ce455f80a2565b5f547fffffffffffffffffffffffffffffffffffffffffffffffffffffffff0000000063ffffffff612341818416611ac1565b169116175f557f120c57ac6b568d541317c0a558fbf02f9d6bfe8240f51f970687eeb76f7d76f55f80a2565b73ffffffffffffffffffffffffffffffffffffffff60026123a860018401546fffffffffffffffffffffffffffffffff8160801c9116611af2565b926122b6565b90801561243b575f8080809373ffffffffffffffffffffffffffffffffffffffff861695867f7084f5476618d8e60b11ef0d7d3f06914655adb8793e28ff7f018d4c76d505d56020604051858152a25af16124076119bf565b50156124105750565b7f53085c6d000000000000000000000000000000000000000000000000000000005f5260045260245ffd5b73ffffffffffffffffffffffffffffffffffffffff827f769fc1e7000000000000000000000000000000000000000000000000000000005f521660045260245ffd",
+}
+
+// AlarmContract is an auto generated Go binding around an Ethereum contract.
+type AlarmContract struct {
+	abi abi.ABI
+}
+
+// GetABI returns the ABI associated with this contract binding.
+func (c *AlarmContract) GetABI() abi.ABI {
+	return c.abi
+}
+
+// NewAlarmContract creates a new instance of AlarmContract.
+func NewAlarmContract() *AlarmContract {
+	parsed, err := AlarmContractMetaData.ParseABI()
+	if err != nil {
+		panic(errors.New("invalid ABI: " + err.Error()))
+	}
+	return &AlarmContract{abi: *parsed}
+}
+
+// Instance creates a wrapper for a deployed contract instance at the given address.
+// Use this to create the instance object passed to abigen v2 library functions Call, Transact, etc.
+func (c *AlarmContract) Instance(backend bind.ContractBackend, addr common.Address) *bind.BoundContract {
+	return bind.NewBoundContract(addr, c.abi, backend, backend, backend)
+}
+
+// PackConstructor is the Go binding used to pack the parameters required for
+// contract deployment.
+//
+// Solidity: constructor(address governor_, uint64 delay_, address treasury_, uint96 feeRate_) returns()
+func (alarmContract *AlarmContract) PackConstructor(governor_ common.Address, delay_ uint64, treasury_ common.Address, feeRate_ *big.Int) []byte {
+	enc, err := alarmContract.abi.Pack("", governor_, delay_, treasury_, feeRate_)
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// PackAlarmOf is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x1e0d3a67.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function alarmOf(bytes32 alarm) view returns((address,uint40,uint24,uint8,uint128,uint128,address,bytes))
+func (alarmContract *AlarmContract) PackAlarmOf(alarm [32]byte) []byte {
+	enc, err := alarmContract.abi.Pack("alarmOf", alarm)
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackAlarmOf is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x1e0d3a67.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function alarmOf(bytes32 alarm) view returns((address,uint40,uint24,uint8,uint128,uint128,address,bytes))
+func (alarmContract *AlarmContract) TryPackAlarmOf(alarm [32]byte) ([]byte, error) {
+	return alarmContract.abi.Pack("alarmOf", alarm)
+}
+
+// UnpackAlarmOf is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0x1e0d3a67.
+//
+// Solidity: function alarmOf(bytes32 alarm) view returns((address,uint40,uint24,uint8,uint128,uint128,address,bytes))
+func (alarmContract *AlarmContract) UnpackAlarmOf(data []byte) (Alarm, error) {
+	out, err := alarmContract.abi.Unpack("alarmOf", data)
+	if err != nil {
+		return *new(Alarm), err
+	}
+	out0 := *abi.ConvertType(out[0], new(Alarm)).(*Alarm)
+	return out0, nil
+}
+
+// PackBook is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x7fcb1328.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function book(uint64 dueAt, uint32 callbackGas, uint256 coins, bytes data, address refundTo) payable returns(bytes32 alarm)
+func (alarmContract *AlarmContract) PackBook(dueAt uint64, callbackGas uint32, coins *big.Int, data []byte, refundTo common.Address) []byte {
+	enc, err := alarmContract.abi.Pack("book", dueAt, callbackGas, coins, data, refundTo)
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackBook is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x7fcb1328.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function book(uint64 dueAt, uint32 callbackGas, uint256 coins, bytes data, address refundTo) payable returns(bytes32 alarm)
+func (alarmContract *AlarmContract) TryPackBook(dueAt uint64, callbackGas uint32, coins *big.Int, data []byte, refundTo common.Address) ([]byte, error) {
+	return alarmContract.abi.Pack("book", dueAt, callbackGas, coins, data, refundTo)
+}
+
+// UnpackBook is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0x7fcb1328.
+//
+// Solidity: function book(uint64 dueAt, uint32 callbackGas, uint256 coins, bytes data, address refundTo) payable returns(bytes32 alarm)
+func (alarmContract *AlarmContract) UnpackBook(data []byte) ([32]byte, error) {
+	out, err := alarmContract.abi.Unpack("book", data)
+	if err != nil {
+		return *new([32]byte), err
+	}
+	out0 := *abi.ConvertType(out[0], new([32]byte)).(*[32]byte)
+	return out0, nil
+}
+
+// PackCancel is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0xc4d252f5.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function cancel(bytes32 change) returns()
+func (alarmContract *AlarmContract) PackCancel(change [32]byte) []byte {
+	enc, err := alarmContract.abi.Pack("cancel", change)
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackCancel is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0xc4d252f5.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function cancel(bytes32 change) returns()
+func (alarmContract *AlarmContract) TryPackCancel(change [32]byte) ([]byte, error) {
+	return alarmContract.abi.Pack("cancel", change)
+}
+
+// PackCancelAlarm is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x1a217daa.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function cancelAlarm(bytes32 alarm) returns()
+func (alarmContract *AlarmContract) PackCancelAlarm(alarm [32]byte) []byte {
+	enc, err := alarmContract.abi.Pack("cancelAlarm", alarm)
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackCancelAlarm is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x1a217daa.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function cancelAlarm(bytes32 alarm) returns()
+func (alarmContract *AlarmContract) TryPackCancelAlarm(alarm [32]byte) ([]byte, error) {
+	return alarmContract.abi.Pack("cancelAlarm", alarm)
+}
+
+// PackCreditOf is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x75807250.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function creditOf(address account) view returns(uint256 amount)
+func (alarmContract *AlarmContract) PackCreditOf(account common.Address) []byte {
+	enc, err := alarmContract.abi.Pack("creditOf", account)
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackCreditOf is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x75807250.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function creditOf(address account) view returns(uint256 amount)
+func (alarmContract *AlarmContract) TryPackCreditOf(account common.Address) ([]byte, error) {
+	return alarmContract.abi.Pack("creditOf", account)
+}
+
+// UnpackCreditOf is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0x75807250.
+//
+// Solidity: function creditOf(address account) view returns(uint256 amount)
+func (alarmContract *AlarmContract) UnpackCreditOf(data []byte) (*big.Int, error) {
+	out, err := alarmContract.abi.Unpack("creditOf", data)
+	if err != nil {
+		return new(big.Int), err
+	}
+	out0 := abi.ConvertType(out[0], new(big.Int)).(*big.Int)
+	return out0, nil
+}
+
+// PackDelay is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x6a42b8f8.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function delay() view returns(uint64)
+func (alarmContract *AlarmContract) PackDelay() []byte {
+	enc, err := alarmContract.abi.Pack("delay")
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackDelay is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x6a42b8f8.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function delay() view returns(uint64)
+func (alarmContract *AlarmContract) TryPackDelay() ([]byte, error) {
+	return alarmContract.abi.Pack("delay")
+}
+
+// UnpackDelay is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0x6a42b8f8.
+//
+// Solidity: function delay() view returns(uint64)
+func (alarmContract *AlarmContract) UnpackDelay(data []byte) (uint64, error) {
+	out, err := alarmContract.abi.Unpack("delay", data)
+	if err != nil {
+		return *new(uint64), err
+	}
+	out0 := *abi.ConvertType(out[0], new(uint64)).(*uint64)
+	return out0, nil
+}
+
+// PackExecutableAt is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x7f47e83a.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function executableAt(bytes32 change) view returns(uint64)
+func (alarmContract *AlarmContract) PackExecutableAt(change [32]byte) []byte {
+	enc, err := alarmContract.abi.Pack("executableAt", change)
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackExecutableAt is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x7f47e83a.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function executableAt(bytes32 change) view returns(uint64)
+func (alarmContract *AlarmContract) TryPackExecutableAt(change [32]byte) ([]byte, error) {
+	return alarmContract.abi.Pack("executableAt", change)
+}
+
+// UnpackExecutableAt is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0x7f47e83a.
+//
+// Solidity: function executableAt(bytes32 change) view returns(uint64)
+func (alarmContract *AlarmContract) UnpackExecutableAt(data []byte) (uint64, error) {
+	out, err := alarmContract.abi.Unpack("executableAt", data)
+	if err != nil {
+		return *new(uint64), err
+	}
+	out0 := *abi.ConvertType(out[0], new(uint64)).(*uint64)
+	return out0, nil
+}
+
+// PackExecute is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x09c5eabe.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function execute(bytes action) returns()
+func (alarmContract *AlarmContract) PackExecute(action []byte) []byte {
+	enc, err := alarmContract.abi.Pack("execute", action)
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackExecute is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x09c5eabe.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function execute(bytes action) returns()
+func (alarmContract *AlarmContract) TryPackExecute(action []byte) ([]byte, error) {
+	return alarmContract.abi.Pack("execute", action)
+}
+
+// PackExpire is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0xc6441798.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function expire(bytes32 alarm) returns()
+func (alarmContract *AlarmContract) PackExpire(alarm [32]byte) []byte {
+	enc, err := alarmContract.abi.Pack("expire", alarm)
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackExpire is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0xc6441798.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function expire(bytes32 alarm) returns()
+func (alarmContract *AlarmContract) TryPackExpire(alarm [32]byte) ([]byte, error) {
+	return alarmContract.abi.Pack("expire", alarm)
+}
+
+// PackFeeOf is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x19f7b541.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function feeOf(uint32 callbackGas) view returns(uint256)
+func (alarmContract *AlarmContract) PackFeeOf(callbackGas uint32) []byte {
+	enc, err := alarmContract.abi.Pack("feeOf", callbackGas)
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackFeeOf is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x19f7b541.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function feeOf(uint32 callbackGas) view returns(uint256)
+func (alarmContract *AlarmContract) TryPackFeeOf(callbackGas uint32) ([]byte, error) {
+	return alarmContract.abi.Pack("feeOf", callbackGas)
+}
+
+// UnpackFeeOf is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0x19f7b541.
+//
+// Solidity: function feeOf(uint32 callbackGas) view returns(uint256)
+func (alarmContract *AlarmContract) UnpackFeeOf(data []byte) (*big.Int, error) {
+	out, err := alarmContract.abi.Unpack("feeOf", data)
+	if err != nil {
+		return new(big.Int), err
+	}
+	out0 := abi.ConvertType(out[0], new(big.Int)).(*big.Int)
+	return out0, nil
+}
+
+// PackFeeRate is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x978bbdb9.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function feeRate() view returns(uint96)
+func (alarmContract *AlarmContract) PackFeeRate() []byte {
+	enc, err := alarmContract.abi.Pack("feeRate")
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackFeeRate is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x978bbdb9.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function feeRate() view returns(uint96)
+func (alarmContract *AlarmContract) TryPackFeeRate() ([]byte, error) {
+	return alarmContract.abi.Pack("feeRate")
+}
+
+// UnpackFeeRate is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0x978bbdb9.
+//
+// Solidity: function feeRate() view returns(uint96)
+func (alarmContract *AlarmContract) UnpackFeeRate(data []byte) (*big.Int, error) {
+	out, err := alarmContract.abi.Unpack("feeRate", data)
+	if err != nil {
+		return new(big.Int), err
+	}
+	out0 := abi.ConvertType(out[0], new(big.Int)).(*big.Int)
+	return out0, nil
+}
+
+// PackFees is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x9af1d35a.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function fees() view returns(uint128)
+func (alarmContract *AlarmContract) PackFees() []byte {
+	enc, err := alarmContract.abi.Pack("fees")
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackFees is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x9af1d35a.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function fees() view returns(uint128)
+func (alarmContract *AlarmContract) TryPackFees() ([]byte, error) {
+	return alarmContract.abi.Pack("fees")
+}
+
+// UnpackFees is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0x9af1d35a.
+//
+// Solidity: function fees() view returns(uint128)
+func (alarmContract *AlarmContract) UnpackFees(data []byte) (*big.Int, error) {
+	out, err := alarmContract.abi.Unpack("fees", data)
+	if err != nil {
+		return new(big.Int), err
+	}
+	out0 := abi.ConvertType(out[0], new(big.Int)).(*big.Int)
+	return out0, nil
+}
+
+// PackGovernor is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x0c340a24.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function governor() view returns(address)
+func (alarmContract *AlarmContract) PackGovernor() []byte {
+	enc, err := alarmContract.abi.Pack("governor")
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackGovernor is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x0c340a24.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function governor() view returns(address)
+func (alarmContract *AlarmContract) TryPackGovernor() ([]byte, error) {
+	return alarmContract.abi.Pack("governor")
+}
+
+// UnpackGovernor is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0x0c340a24.
+//
+// Solidity: function governor() view returns(address)
+func (alarmContract *AlarmContract) UnpackGovernor(data []byte) (common.Address, error) {
+	out, err := alarmContract.abi.Unpack("governor", data)
+	if err != nil {
+		return *new(common.Address), err
+	}
+	out0 := *abi.ConvertType(out[0], new(common.Address)).(*common.Address)
+	return out0, nil
+}
+
+// PackRing is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x82728dcc.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function ring(bytes32 alarm) returns(bool succeeded)
+func (alarmContract *AlarmContract) PackRing(alarm [32]byte) []byte {
+	enc, err := alarmContract.abi.Pack("ring", alarm)
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackRing is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x82728dcc.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function ring(bytes32 alarm) returns(bool succeeded)
+func (alarmContract *AlarmContract) TryPackRing(alarm [32]byte) ([]byte, error) {
+	return alarmContract.abi.Pack("ring", alarm)
+}
+
+// UnpackRing is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0x82728dcc.
+//
+// Solidity: function ring(bytes32 alarm) returns(bool succeeded)
+func (alarmContract *AlarmContract) UnpackRing(data []byte) (bool, error) {
+	out, err := alarmContract.abi.Unpack("ring", data)
+	if err != nil {
+		return *new(bool), err
+	}
+	out0 := *abi.ConvertType(out[0], new(bool)).(*bool)
+	return out0, nil
+}
+
+// PackSchedule is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0xdb26e34d.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function schedule(bytes action) returns(bytes32 change)
+func (alarmContract *AlarmContract) PackSchedule(action []byte) []byte {
+	enc, err := alarmContract.abi.Pack("schedule", action)
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackSchedule is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0xdb26e34d.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function schedule(bytes action) returns(bytes32 change)
+func (alarmContract *AlarmContract) TryPackSchedule(action []byte) ([]byte, error) {
+	return alarmContract.abi.Pack("schedule", action)
+}
+
+// UnpackSchedule is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0xdb26e34d.
+//
+// Solidity: function schedule(bytes action) returns(bytes32 change)
+func (alarmContract *AlarmContract) UnpackSchedule(data []byte) ([32]byte, error) {
+	out, err := alarmContract.abi.Unpack("schedule", data)
+	if err != nil {
+		return *new([32]byte), err
+	}
+	out0 := *abi.ConvertType(out[0], new([32]byte)).(*[32]byte)
+	return out0, nil
+}
+
+// PackSetFee is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x0948de59.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function setFee(address treasury_, uint96 feeRate_) returns()
+func (alarmContract *AlarmContract) PackSetFee(treasury common.Address, feeRate *big.Int) []byte {
+	enc, err := alarmContract.abi.Pack("setFee", treasury, feeRate)
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackSetFee is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x0948de59.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function setFee(address treasury_, uint96 feeRate_) returns()
+func (alarmContract *AlarmContract) TryPackSetFee(treasury common.Address, feeRate *big.Int) ([]byte, error) {
+	return alarmContract.abi.Pack("setFee", treasury, feeRate)
+}
+
+// PackSetGovernor is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0xc42cf535.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function setGovernor(address governor_) returns()
+func (alarmContract *AlarmContract) PackSetGovernor(governor common.Address) []byte {
+	enc, err := alarmContract.abi.Pack("setGovernor", governor)
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackSetGovernor is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0xc42cf535.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function setGovernor(address governor_) returns()
+func (alarmContract *AlarmContract) TryPackSetGovernor(governor common.Address) ([]byte, error) {
+	return alarmContract.abi.Pack("setGovernor", governor)
+}
+
+// PackTreasury is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x61d027b3.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function treasury() view returns(address)
+func (alarmContract *AlarmContract) PackTreasury() []byte {
+	enc, err := alarmContract.abi.Pack("treasury")
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackTreasury is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x61d027b3.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function treasury() view returns(address)
+func (alarmContract *AlarmContract) TryPackTreasury() ([]byte, error) {
+	return alarmContract.abi.Pack("treasury")
+}
+
+// UnpackTreasury is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0x61d027b3.
+//
+// Solidity: function treasury() view returns(address)
+func (alarmContract *AlarmContract) UnpackTreasury(data []byte) (common.Address, error) {
+	out, err := alarmContract.abi.Unpack("treasury", data)
+	if err != nil {
+		return *new(common.Address), err
+	}
+	out0 := *abi.ConvertType(out[0], new(common.Address)).(*common.Address)
+	return out0, nil
+}
+
+// PackWaiting is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0xb405c549.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function waiting() view returns(uint32)
+func (alarmContract *AlarmContract) PackWaiting() []byte {
+	enc, err := alarmContract.abi.Pack("waiting")
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackWaiting is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0xb405c549.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function waiting() view returns(uint32)
+func (alarmContract *AlarmContract) TryPackWaiting() ([]byte, error) {
+	return alarmContract.abi.Pack("waiting")
+}
+
+// UnpackWaiting is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0xb405c549.
+//
+// Solidity: function waiting() view returns(uint32)
+func (alarmContract *AlarmContract) UnpackWaiting(data []byte) (uint32, error) {
+	out, err := alarmContract.abi.Unpack("waiting", data)
+	if err != nil {
+		return *new(uint32), err
+	}
+	out0 := *abi.ConvertType(out[0], new(uint32)).(*uint32)
+	return out0, nil
+}
+
+// PackWithdraw is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x51cff8d9.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function withdraw(address account) returns()
+func (alarmContract *AlarmContract) PackWithdraw(account common.Address) []byte {
+	enc, err := alarmContract.abi.Pack("withdraw", account)
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackWithdraw is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x51cff8d9.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function withdraw(address account) returns()
+func (alarmContract *AlarmContract) TryPackWithdraw(account common.Address) ([]byte, error) {
+	return alarmContract.abi.Pack("withdraw", account)
+}
+
+// PackWithdrawFees is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x476343ee.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function withdrawFees() returns()
+func (alarmContract *AlarmContract) PackWithdrawFees() []byte {
+	enc, err := alarmContract.abi.Pack("withdrawFees")
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackWithdrawFees is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x476343ee.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function withdrawFees() returns()
+func (alarmContract *AlarmContract) TryPackWithdrawFees() ([]byte, error) {
+	return alarmContract.abi.Pack("withdrawFees")
+}
+
+// AlarmContractAlarmAbandoned represents a AlarmAbandoned event raised by the AlarmContract contract.
+type AlarmContractAlarmAbandoned struct {
+	Alarm [32]byte
+	Raw   *types.Log // Blockchain specific contextual infos
+}
+
+const AlarmContractAlarmAbandonedEventName = "AlarmAbandoned"
+
+// ContractEventName returns the user-defined event name.
+func (AlarmContractAlarmAbandoned) ContractEventName() string {
+	return AlarmContractAlarmAbandonedEventName
+}
+
+// UnpackAlarmAbandonedEvent is the Go binding that unpacks the event data emitted
+// by contract.
+//
+// Solidity: event AlarmAbandoned(bytes32 indexed alarm)
+func (alarmContract *AlarmContract) UnpackAlarmAbandonedEvent(log *types.Log) (*AlarmContractAlarmAbandoned, error) {
+	event := "AlarmAbandoned"
+	if len(log.Topics) == 0 {
+		return nil, bind.ErrNoEventSignature
+	}
+	if log.Topics[0] != alarmContract.abi.Events[event].ID {
+		return nil, bind.ErrEventSignatureMismatch
+	}
+	out := new(AlarmContractAlarmAbandoned)
+	if len(log.Data) > 0 {
+		if err := alarmContract.abi.UnpackIntoInterface(out, event, log.Data); err != nil {
+			return nil, err
+		}
+	}
+	var indexed abi.Arguments
+	for _, arg := range alarmContract.abi.Events[event].Inputs {
+		if arg.Indexed {
+			indexed = append(indexed, arg)
+		}
+	}
+	if err := abi.ParseTopics(out, indexed, log.Topics[1:]); err != nil {
+		return nil, err
+	}
+	out.Raw = log
+	return out, nil
+}
+
+// AlarmContractAlarmBooked represents a AlarmBooked event raised by the AlarmContract contract.
+type AlarmContractAlarmBooked struct {
+	Alarm       [32]byte
+	App         common.Address
+	DueAt       uint64
+	CallbackGas uint32
+	Coins       *big.Int
+	Fee         *big.Int
+	Raw         *types.Log // Blockchain specific contextual infos
+}
+
+const AlarmContractAlarmBookedEventName = "AlarmBooked"
+
+// ContractEventName returns the user-defined event name.
+func (AlarmContractAlarmBooked) ContractEventName() string {
+	return AlarmContractAlarmBookedEventName
+}
+
+// UnpackAlarmBookedEvent is the Go binding that unpacks the event data emitted
+// by contract.
+//
+// Solidity: event AlarmBooked(bytes32 indexed alarm, address indexed app, uint64 dueAt, uint32 callbackGas, uint256 coins, uint256 fee)
+func (alarmContract *AlarmContract) UnpackAlarmBookedEvent(log *types.Log) (*AlarmContractAlarmBooked, error) {
+	event := "AlarmBooked"
+	if len(log.Topics) == 0 {
+		return nil, bind.ErrNoEventSignature
+	}
+	if log.Topics[0] != alarmContract.abi.Events[event].ID {
+		return nil, bind.ErrEventSignatureMismatch
+	}
+	out := new(AlarmContractAlarmBooked)
+	if len(log.Data) > 0 {
+		if err := alarmContract.abi.UnpackIntoInterface(out, event, log.Data); err != nil {
+			return nil, err
+		}
+	}
+	var indexed abi.Arguments
+	for _, arg := range alarmContract.abi.Events[event].Inputs {
+		if arg.Indexed {
+			indexed = append(indexed, arg)
+		}
+	}
+	if err := abi.ParseTopics(out, indexed, log.Topics[1:]); err != nil {
+		return nil, err
+	}
+	out.Raw = log
+	return out, nil
+}
+
+// AlarmContractAlarmEnded represents a AlarmEnded event raised by the AlarmContract contract.
+type AlarmContractAlarmEnded struct {
+	Alarm [32]byte
+	Raw   *types.Log // Blockchain specific contextual infos
+}
+
+const AlarmContractAlarmEndedEventName = "AlarmEnded"
+
+// ContractEventName returns the user-defined event name.
+func (AlarmContractAlarmEnded) ContractEventName() string {
+	return AlarmContractAlarmEndedEventName
+}
+
+// UnpackAlarmEndedEvent is the Go binding that unpacks the event data emitted
+// by contract.
+//
+// Solidity: event AlarmEnded(bytes32 indexed alarm)
+func (alarmContract *AlarmContract) UnpackAlarmEndedEvent(log *types.Log) (*AlarmContractAlarmEnded, error) {
+	event := "AlarmEnded"
+	if len(log.Topics) == 0 {
+		return nil, bind.ErrNoEventSignature
+	}
+	if log.Topics[0] != alarmContract.abi.Events[event].ID {
+		return nil, bind.ErrEventSignatureMismatch
+	}
+	out := new(AlarmContractAlarmEnded)
+	if len(log.Data) > 0 {
+		if err := alarmContract.abi.UnpackIntoInterface(out, event, log.Data); err != nil {
+			return nil, err
+		}
+	}
+	var indexed abi.Arguments
+	for _, arg := range alarmContract.abi.Events[event].Inputs {
+		if arg.Indexed {
+			indexed = append(indexed, arg)
+		}
+	}
+	if err := abi.ParseTopics(out, indexed, log.Topics[1:]); err != nil {
+		return nil, err
+	}
+	out.Raw = log
+	return out, nil
+}
+
+// AlarmContractAlarmFeeChanged represents a AlarmFeeChanged event raised by the AlarmContract contract.
+type AlarmContractAlarmFeeChanged struct {
+	Treasury common.Address
+	FeeRate  *big.Int
+	Raw      *types.Log // Blockchain specific contextual infos
+}
+
+const AlarmContractAlarmFeeChangedEventName = "AlarmFeeChanged"
+
+// ContractEventName returns the user-defined event name.
+func (AlarmContractAlarmFeeChanged) ContractEventName() string {
+	return AlarmContractAlarmFeeChangedEventName
+}
+
+// UnpackAlarmFeeChangedEvent is the Go binding that unpacks the event data emitted
+// by contract.
+//
+// Solidity: event AlarmFeeChanged(address treasury, uint96 feeRate)
+func (alarmContract *AlarmContract) UnpackAlarmFeeChangedEvent(log *types.Log) (*AlarmContractAlarmFeeChanged, error) {
+	event := "AlarmFeeChanged"
+	if len(log.Topics) == 0 {
+		return nil, bind.ErrNoEventSignature
+	}
+	if log.Topics[0] != alarmContract.abi.Events[event].ID {
+		return nil, bind.ErrEventSignatureMismatch
+	}
+	out := new(AlarmContractAlarmFeeChanged)
+	if len(log.Data) > 0 {
+		if err := alarmContract.abi.UnpackIntoInterface(out, event, log.Data); err != nil {
+			return nil, err
+		}
+	}
+	var indexed abi.Arguments
+	for _, arg := range alarmContract.abi.Events[event].Inputs {
+		if arg.Indexed {
+			indexed = append(indexed, arg)
+		}
+	}
+	if err := abi.ParseTopics(out, indexed, log.Topics[1:]); err != nil {
+		return nil, err
+	}
+	out.Raw = log
+	return out, nil
+}
+
+// AlarmContractAlarmRepeated represents a AlarmRepeated event raised by the AlarmContract contract.
+type AlarmContractAlarmRepeated struct {
+	Alarm [32]byte
+	Raw   *types.Log // Blockchain specific contextual infos
+}
+
+const AlarmContractAlarmRepeatedEventName = "AlarmRepeated"
+
+// ContractEventName returns the user-defined event name.
+func (AlarmContractAlarmRepeated) ContractEventName() string {
+	return AlarmContractAlarmRepeatedEventName
+}
+
+// UnpackAlarmRepeatedEvent is the Go binding that unpacks the event data emitted
+// by contract.
+//
+// Solidity: event AlarmRepeated(bytes32 indexed alarm)
+func (alarmContract *AlarmContract) UnpackAlarmRepeatedEvent(log *types.Log) (*AlarmContractAlarmRepeated, error) {
+	event := "AlarmRepeated"
+	if len(log.Topics) == 0 {
+		return nil, bind.ErrNoEventSignature
+	}
+	if log.Topics[0] != alarmContract.abi.Events[event].ID {
+		return nil, bind.ErrEventSignatureMismatch
+	}
+	out := new(AlarmContractAlarmRepeated)
+	if len(log.Data) > 0 {
+		if err := alarmContract.abi.UnpackIntoInterface(out, event, log.Data); err != nil {
+			return nil, err
+		}
+	}
+	var indexed abi.Arguments
+	for _, arg := range alarmContract.abi.Events[event].Inputs {
+		if arg.Indexed {
+			indexed = append(indexed, arg)
+		}
+	}
+	if err := abi.ParseTopics(out, indexed, log.Topics[1:]); err != nil {
+		return nil, err
+	}
+	out.Raw = log
+	return out, nil
+}
+
+// AlarmContractAlarmRung represents a AlarmRung event raised by the AlarmContract contract.
+type AlarmContractAlarmRung struct {
+	Alarm             [32]byte
+	Caller            common.Address
+	CallbackSucceeded bool
+	Raw               *types.Log // Blockchain specific contextual infos
+}
+
+const AlarmContractAlarmRungEventName = "AlarmRung"
+
+// ContractEventName returns the user-defined event name.
+func (AlarmContractAlarmRung) ContractEventName() string {
+	return AlarmContractAlarmRungEventName
+}
+
+// UnpackAlarmRungEvent is the Go binding that unpacks the event data emitted
+// by contract.
+//
+// Solidity: event AlarmRung(bytes32 indexed alarm, address indexed caller, bool callbackSucceeded)
+func (alarmContract *AlarmContract) UnpackAlarmRungEvent(log *types.Log) (*AlarmContractAlarmRung, error) {
+	event := "AlarmRung"
+	if len(log.Topics) == 0 {
+		return nil, bind.ErrNoEventSignature
+	}
+	if log.Topics[0] != alarmContract.abi.Events[event].ID {
+		return nil, bind.ErrEventSignatureMismatch
+	}
+	out := new(AlarmContractAlarmRung)
+	if len(log.Data) > 0 {
+		if err := alarmContract.abi.UnpackIntoInterface(out, event, log.Data); err != nil {
+			return nil, err
+		}
+	}
+	var indexed abi.Arguments
+	for _, arg := range alarmContract.abi.Events[event].Inputs {
+		if arg.Indexed {
+			indexed = append(indexed, arg)
+		}
+	}
+	if err := abi.ParseTopics(out, indexed, log.Topics[1:]); err != nil {
+		return nil, err
+	}
+	out.Raw = log
+	return out, nil
+}
+
+// AlarmContractChangeCancelled represents a ChangeCancelled event raised by the AlarmContract contract.
+type AlarmContractChangeCancelled struct {
+	Change [32]byte
+	Raw    *types.Log // Blockchain specific contextual infos
+}
+
+const AlarmContractChangeCancelledEventName = "ChangeCancelled"
+
+// ContractEventName returns the user-defined event name.
+func (AlarmContractChangeCancelled) ContractEventName() string {
+	return AlarmContractChangeCancelledEventName
+}
+
+// UnpackChangeCancelledEvent is the Go binding that unpacks the event data emitted
+// by contract.
+//
+// Solidity: event ChangeCancelled(bytes32 indexed change)
+func (alarmContract *AlarmContract) UnpackChangeCancelledEvent(log *types.Log) (*AlarmContractChangeCancelled, error) {
+	event := "ChangeCancelled"
+	if len(log.Topics) == 0 {
+		return nil, bind.ErrNoEventSignature
+	}
+	if log.Topics[0] != alarmContract.abi.Events[event].ID {
+		return nil, bind.ErrEventSignatureMismatch
+	}
+	out := new(AlarmContractChangeCancelled)
+	if len(log.Data) > 0 {
+		if err := alarmContract.abi.UnpackIntoInterface(out, event, log.Data); err != nil {
+			return nil, err
+		}
+	}
+	var indexed abi.Arguments
+	for _, arg := range alarmContract.abi.Events[event].Inputs {
+		if arg.Indexed {
+			indexed = append(indexed, arg)
+		}
+	}
+	if err := abi.ParseTopics(out, indexed, log.Topics[1:]); err != nil {
+		return nil, err
+	}
+	out.Raw = log
+	return out, nil
+}
+
+// AlarmContractChangeScheduled represents a ChangeScheduled event raised by the AlarmContract contract.
+type AlarmContractChangeScheduled struct {
+	Change       [32]byte
+	Action       []byte
+	ExecutableAt uint64
+	Raw          *types.Log // Blockchain specific contextual infos
+}
+
+const AlarmContractChangeScheduledEventName = "ChangeScheduled"
+
+// ContractEventName returns the user-defined event name.
+func (AlarmContractChangeScheduled) ContractEventName() string {
+	return AlarmContractChangeScheduledEventName
+}
+
+// UnpackChangeScheduledEvent is the Go binding that unpacks the event data emitted
+// by contract.
+//
+// Solidity: event ChangeScheduled(bytes32 indexed change, bytes action, uint64 executableAt)
+func (alarmContract *AlarmContract) UnpackChangeScheduledEvent(log *types.Log) (*AlarmContractChangeScheduled, error) {
+	event := "ChangeScheduled"
+	if len(log.Topics) == 0 {
+		return nil, bind.ErrNoEventSignature
+	}
+	if log.Topics[0] != alarmContract.abi.Events[event].ID {
+		return nil, bind.ErrEventSignatureMismatch
+	}
+	out := new(AlarmContractChangeScheduled)
+	if len(log.Data) > 0 {
+		if err := alarmContract.abi.UnpackIntoInterface(out, event, log.Data); err != nil {
+			return nil, err
+		}
+	}
+	var indexed abi.Arguments
+	for _, arg := range alarmContract.abi.Events[event].Inputs {
+		if arg.Indexed {
+			indexed = append(indexed, arg)
+		}
+	}
+	if err := abi.ParseTopics(out, indexed, log.Topics[1:]); err != nil {
+		return nil, err
+	}
+	out.Raw = log
+	return out, nil
+}
+
+// AlarmContractGovernorChanged represents a GovernorChanged event raised by the AlarmContract contract.
+type AlarmContractGovernorChanged struct {
+	Governor common.Address
+	Raw      *types.Log // Blockchain specific contextual infos
+}
+
+const AlarmContractGovernorChangedEventName = "GovernorChanged"
+
+// ContractEventName returns the user-defined event name.
+func (AlarmContractGovernorChanged) ContractEventName() string {
+	return AlarmContractGovernorChangedEventName
+}
+
+// UnpackGovernorChangedEvent is the Go binding that unpacks the event data emitted
+// by contract.
+//
+// Solidity: event GovernorChanged(address governor)
+func (alarmContract *AlarmContract) UnpackGovernorChangedEvent(log *types.Log) (*AlarmContractGovernorChanged, error) {
+	event := "GovernorChanged"
+	if len(log.Topics) == 0 {
+		return nil, bind.ErrNoEventSignature
+	}
+	if log.Topics[0] != alarmContract.abi.Events[event].ID {
+		return nil, bind.ErrEventSignatureMismatch
+	}
+	out := new(AlarmContractGovernorChanged)
+	if len(log.Data) > 0 {
+		if err := alarmContract.abi.UnpackIntoInterface(out, event, log.Data); err != nil {
+			return nil, err
+		}
+	}
+	var indexed abi.Arguments
+	for _, arg := range alarmContract.abi.Events[event].Inputs {
+		if arg.Indexed {
+			indexed = append(indexed, arg)
+		}
+	}
+	if err := abi.ParseTopics(out, indexed, log.Topics[1:]); err != nil {
+		return nil, err
+	}
+	out.Raw = log
+	return out, nil
+}
+
+// AlarmContractWithdrawn represents a Withdrawn event raised by the AlarmContract contract.
+type AlarmContractWithdrawn struct {
+	Account common.Address
+	Amount  *big.Int
+	Raw     *types.Log // Blockchain specific contextual infos
+}
+
+const AlarmContractWithdrawnEventName = "Withdrawn"
+
+// ContractEventName returns the user-defined event name.
+func (AlarmContractWithdrawn) ContractEventName() string {
+	return AlarmContractWithdrawnEventName
+}
+
+// UnpackWithdrawnEvent is the Go binding that unpacks the event data emitted
+// by contract.
+//
+// Solidity: event Withdrawn(address indexed account, uint256 amount)
+func (alarmContract *AlarmContract) UnpackWithdrawnEvent(log *types.Log) (*AlarmContractWithdrawn, error) {
+	event := "Withdrawn"
+	if len(log.Topics) == 0 {
+		return nil, bind.ErrNoEventSignature
+	}
+	if log.Topics[0] != alarmContract.abi.Events[event].ID {
+		return nil, bind.ErrEventSignatureMismatch
+	}
+	out := new(AlarmContractWithdrawn)
+	if len(log.Data) > 0 {
+		if err := alarmContract.abi.UnpackIntoInterface(out, event, log.Data); err != nil {
+			return nil, err
+		}
+	}
+	var indexed abi.Arguments
+	for _, arg := range alarmContract.abi.Events[event].Inputs {
+		if arg.Indexed {
+			indexed = append(indexed, arg)
+		}
+	}
+	if err := abi.ParseTopics(out, indexed, log.Topics[1:]); err != nil {
+		return nil, err
+	}
+	out.Raw = log
+	return out, nil
+}
+
+// UnpackError attempts to decode the provided error data using user-defined
+// error definitions.
+func (alarmContract *AlarmContract) UnpackError(raw []byte) (any, error) {
+	if bytes.Equal(raw[:4], alarmContract.abi.Errors["GatewayAddressMissing"].ID.Bytes()[:4]) {
+		return alarmContract.UnpackGatewayAddressMissingError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], alarmContract.abi.Errors["GatewayAlarmCallbackFailed"].ID.Bytes()[:4]) {
+		return alarmContract.UnpackGatewayAlarmCallbackFailedError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], alarmContract.abi.Errors["GatewayAlarmDataTooLong"].ID.Bytes()[:4]) {
+		return alarmContract.UnpackGatewayAlarmDataTooLongError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], alarmContract.abi.Errors["GatewayAlarmNotPending"].ID.Bytes()[:4]) {
+		return alarmContract.UnpackGatewayAlarmNotPendingError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], alarmContract.abi.Errors["GatewayAlarmOfAnotherApp"].ID.Bytes()[:4]) {
+		return alarmContract.UnpackGatewayAlarmOfAnotherAppError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], alarmContract.abi.Errors["GatewayAlarmTimeInvalid"].ID.Bytes()[:4]) {
+		return alarmContract.UnpackGatewayAlarmTimeInvalidError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], alarmContract.abi.Errors["GatewayAlarmTooEarly"].ID.Bytes()[:4]) {
+		return alarmContract.UnpackGatewayAlarmTooEarlyError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], alarmContract.abi.Errors["GatewayAlarmTooLate"].ID.Bytes()[:4]) {
+		return alarmContract.UnpackGatewayAlarmTooLateError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], alarmContract.abi.Errors["GatewayCallbackGasInvalid"].ID.Bytes()[:4]) {
+		return alarmContract.UnpackGatewayCallbackGasInvalidError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], alarmContract.abi.Errors["GatewayCallbackGasMissing"].ID.Bytes()[:4]) {
+		return alarmContract.UnpackGatewayCallbackGasMissingError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], alarmContract.abi.Errors["GatewayChangeFailed"].ID.Bytes()[:4]) {
+		return alarmContract.UnpackGatewayChangeFailedError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], alarmContract.abi.Errors["GatewayChangeInvalid"].ID.Bytes()[:4]) {
+		return alarmContract.UnpackGatewayChangeInvalidError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], alarmContract.abi.Errors["GatewayChangeTooEarly"].ID.Bytes()[:4]) {
+		return alarmContract.UnpackGatewayChangeTooEarlyError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], alarmContract.abi.Errors["GatewayChangeTooLate"].ID.Bytes()[:4]) {
+		return alarmContract.UnpackGatewayChangeTooLateError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], alarmContract.abi.Errors["GatewayChangeUnknown"].ID.Bytes()[:4]) {
+		return alarmContract.UnpackGatewayChangeUnknownError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], alarmContract.abi.Errors["GatewayNotGovernor"].ID.Bytes()[:4]) {
+		return alarmContract.UnpackGatewayNotGovernorError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], alarmContract.abi.Errors["GatewayNothingToWithdraw"].ID.Bytes()[:4]) {
+		return alarmContract.UnpackGatewayNothingToWithdrawError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], alarmContract.abi.Errors["GatewayOnlyScheduled"].ID.Bytes()[:4]) {
+		return alarmContract.UnpackGatewayOnlyScheduledError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], alarmContract.abi.Errors["GatewayRefundAddressMissing"].ID.Bytes()[:4]) {
+		return alarmContract.UnpackGatewayRefundAddressMissingError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], alarmContract.abi.Errors["GatewayTransferFailed"].ID.Bytes()[:4]) {
+		return alarmContract.UnpackGatewayTransferFailedError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], alarmContract.abi.Errors["GatewayUnderpriced"].ID.Bytes()[:4]) {
+		return alarmContract.UnpackGatewayUnderpricedError(raw[4:])
+	}
+	return nil, errors.New("Unknown error")
+}
+
+// AlarmContractGatewayAddressMissing represents a GatewayAddressMissing error raised by the AlarmContract contract.
+type AlarmContractGatewayAddressMissing struct {
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error GatewayAddressMissing()
+func AlarmContractGatewayAddressMissingErrorID() common.Hash {
+	return common.HexToHash("0x49acd009b5d19c7d0916c17c59d0ca2de88c084552b537ce968467d8215b09d1")
+}
+
+// UnpackGatewayAddressMissingError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error GatewayAddressMissing()
+func (alarmContract *AlarmContract) UnpackGatewayAddressMissingError(raw []byte) (*AlarmContractGatewayAddressMissing, error) {
+	out := new(AlarmContractGatewayAddressMissing)
+	if err := alarmContract.abi.UnpackIntoInterface(out, "GatewayAddressMissing", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// AlarmContractGatewayAlarmCallbackFailed represents a GatewayAlarmCallbackFailed error raised by the AlarmContract contract.
+type AlarmContractGatewayAlarmCallbackFailed struct {
+	Alarm [32]byte
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error GatewayAlarmCallbackFailed(bytes32 alarm)
+func AlarmContractGatewayAlarmCallbackFailedErrorID() common.Hash {
+	return common.HexToHash("0x7f471312a071b1ec3e0af7b4aab49967316f86e183708d877bbc57721a0baa8c")
+}
+
+// UnpackGatewayAlarmCallbackFailedError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error GatewayAlarmCallbackFailed(bytes32 alarm)
+func (alarmContract *AlarmContract) UnpackGatewayAlarmCallbackFailedError(raw []byte) (*AlarmContractGatewayAlarmCallbackFailed, error) {
+	out := new(AlarmContractGatewayAlarmCallbackFailed)
+	if err := alarmContract.abi.UnpackIntoInterface(out, "GatewayAlarmCallbackFailed", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// AlarmContractGatewayAlarmDataTooLong represents a GatewayAlarmDataTooLong error raised by the AlarmContract contract.
+type AlarmContractGatewayAlarmDataTooLong struct {
+	Length *big.Int
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error GatewayAlarmDataTooLong(uint256 length)
+func AlarmContractGatewayAlarmDataTooLongErrorID() common.Hash {
+	return common.HexToHash("0xccb32512d22dcc19dd61e46b80d3cf26cfbd1287c55e04b668841b1a0d0e5903")
+}
+
+// UnpackGatewayAlarmDataTooLongError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error GatewayAlarmDataTooLong(uint256 length)
+func (alarmContract *AlarmContract) UnpackGatewayAlarmDataTooLongError(raw []byte) (*AlarmContractGatewayAlarmDataTooLong, error) {
+	out := new(AlarmContractGatewayAlarmDataTooLong)
+	if err := alarmContract.abi.UnpackIntoInterface(out, "GatewayAlarmDataTooLong", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// AlarmContractGatewayAlarmNotPending represents a GatewayAlarmNotPending error raised by the AlarmContract contract.
+type AlarmContractGatewayAlarmNotPending struct {
+	Alarm [32]byte
+	State uint8
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error GatewayAlarmNotPending(bytes32 alarm, uint8 state)
+func AlarmContractGatewayAlarmNotPendingErrorID() common.Hash {
+	return common.HexToHash("0xdac1683d17eac7c66ec77ff494cbb3339b01fdf18d5da46247e24e5417f895c0")
+}
+
+// UnpackGatewayAlarmNotPendingError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error GatewayAlarmNotPending(bytes32 alarm, uint8 state)
+func (alarmContract *AlarmContract) UnpackGatewayAlarmNotPendingError(raw []byte) (*AlarmContractGatewayAlarmNotPending, error) {
+	out := new(AlarmContractGatewayAlarmNotPending)
+	if err := alarmContract.abi.UnpackIntoInterface(out, "GatewayAlarmNotPending", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// AlarmContractGatewayAlarmOfAnotherApp represents a GatewayAlarmOfAnotherApp error raised by the AlarmContract contract.
+type AlarmContractGatewayAlarmOfAnotherApp struct {
+	Alarm [32]byte
+	App   common.Address
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error GatewayAlarmOfAnotherApp(bytes32 alarm, address app)
+func AlarmContractGatewayAlarmOfAnotherAppErrorID() common.Hash {
+	return common.HexToHash("0x0b429a856ff364df83b681ba338c4af84f4516c7b288d661d41d8d7b3ac5f42f")
+}
+
+// UnpackGatewayAlarmOfAnotherAppError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error GatewayAlarmOfAnotherApp(bytes32 alarm, address app)
+func (alarmContract *AlarmContract) UnpackGatewayAlarmOfAnotherAppError(raw []byte) (*AlarmContractGatewayAlarmOfAnotherApp, error) {
+	out := new(AlarmContractGatewayAlarmOfAnotherApp)
+	if err := alarmContract.abi.UnpackIntoInterface(out, "GatewayAlarmOfAnotherApp", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// AlarmContractGatewayAlarmTimeInvalid represents a GatewayAlarmTimeInvalid error raised by the AlarmContract contract.
+type AlarmContractGatewayAlarmTimeInvalid struct {
+	DueAt    *big.Int
+	Earliest *big.Int
+	Latest   *big.Int
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error GatewayAlarmTimeInvalid(uint256 dueAt, uint256 earliest, uint256 latest)
+func AlarmContractGatewayAlarmTimeInvalidErrorID() common.Hash {
+	return common.HexToHash("0x403eff3e9c931d3b953c5f54d00e5396b1fae01dbb97be579b71e9d9d8fd2673")
+}
+
+// UnpackGatewayAlarmTimeInvalidError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error GatewayAlarmTimeInvalid(uint256 dueAt, uint256 earliest, uint256 latest)
+func (alarmContract *AlarmContract) UnpackGatewayAlarmTimeInvalidError(raw []byte) (*AlarmContractGatewayAlarmTimeInvalid, error) {
+	out := new(AlarmContractGatewayAlarmTimeInvalid)
+	if err := alarmContract.abi.UnpackIntoInterface(out, "GatewayAlarmTimeInvalid", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// AlarmContractGatewayAlarmTooEarly represents a GatewayAlarmTooEarly error raised by the AlarmContract contract.
+type AlarmContractGatewayAlarmTooEarly struct {
+	PossibleAt *big.Int
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error GatewayAlarmTooEarly(uint256 possibleAt)
+func AlarmContractGatewayAlarmTooEarlyErrorID() common.Hash {
+	return common.HexToHash("0xa843dc862fa86612a9fdd1a3151257586164afcda6cd12d2cbc7ca1e28344641")
+}
+
+// UnpackGatewayAlarmTooEarlyError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error GatewayAlarmTooEarly(uint256 possibleAt)
+func (alarmContract *AlarmContract) UnpackGatewayAlarmTooEarlyError(raw []byte) (*AlarmContractGatewayAlarmTooEarly, error) {
+	out := new(AlarmContractGatewayAlarmTooEarly)
+	if err := alarmContract.abi.UnpackIntoInterface(out, "GatewayAlarmTooEarly", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// AlarmContractGatewayAlarmTooLate represents a GatewayAlarmTooLate error raised by the AlarmContract contract.
+type AlarmContractGatewayAlarmTooLate struct {
+	PossibleBefore *big.Int
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error GatewayAlarmTooLate(uint256 possibleBefore)
+func AlarmContractGatewayAlarmTooLateErrorID() common.Hash {
+	return common.HexToHash("0x6b84b172c23c4bec180e539054fc8d3dcf9b1c7f6aa1b0afce0abd707c7022c4")
+}
+
+// UnpackGatewayAlarmTooLateError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error GatewayAlarmTooLate(uint256 possibleBefore)
+func (alarmContract *AlarmContract) UnpackGatewayAlarmTooLateError(raw []byte) (*AlarmContractGatewayAlarmTooLate, error) {
+	out := new(AlarmContractGatewayAlarmTooLate)
+	if err := alarmContract.abi.UnpackIntoInterface(out, "GatewayAlarmTooLate", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// AlarmContractGatewayCallbackGasInvalid represents a GatewayCallbackGasInvalid error raised by the AlarmContract contract.
+type AlarmContractGatewayCallbackGasInvalid struct {
+	Limit *big.Int
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error GatewayCallbackGasInvalid(uint256 limit)
+func AlarmContractGatewayCallbackGasInvalidErrorID() common.Hash {
+	return common.HexToHash("0x484a411583648bd0aa4e49ac3dbaf5eca31e7d5034375fcef507175b730a9727")
+}
+
+// UnpackGatewayCallbackGasInvalidError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error GatewayCallbackGasInvalid(uint256 limit)
+func (alarmContract *AlarmContract) UnpackGatewayCallbackGasInvalidError(raw []byte) (*AlarmContractGatewayCallbackGasInvalid, error) {
+	out := new(AlarmContractGatewayCallbackGasInvalid)
+	if err := alarmContract.abi.UnpackIntoInterface(out, "GatewayCallbackGasInvalid", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// AlarmContractGatewayCallbackGasMissing represents a GatewayCallbackGasMissing error raised by the AlarmContract contract.
+type AlarmContractGatewayCallbackGasMissing struct {
+	Available *big.Int
+	Needed    *big.Int
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error GatewayCallbackGasMissing(uint256 available, uint256 needed)
+func AlarmContractGatewayCallbackGasMissingErrorID() common.Hash {
+	return common.HexToHash("0xe8beecb05ff86cf610455351735f6b7b54b47754a7ef4483da5cda12159858a5")
+}
+
+// UnpackGatewayCallbackGasMissingError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error GatewayCallbackGasMissing(uint256 available, uint256 needed)
+func (alarmContract *AlarmContract) UnpackGatewayCallbackGasMissingError(raw []byte) (*AlarmContractGatewayCallbackGasMissing, error) {
+	out := new(AlarmContractGatewayCallbackGasMissing)
+	if err := alarmContract.abi.UnpackIntoInterface(out, "GatewayCallbackGasMissing", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// AlarmContractGatewayChangeFailed represents a GatewayChangeFailed error raised by the AlarmContract contract.
+type AlarmContractGatewayChangeFailed struct {
+	Reason []byte
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error GatewayChangeFailed(bytes reason)
+func AlarmContractGatewayChangeFailedErrorID() common.Hash {
+	return common.HexToHash("0xa2263fb9ae0bb160b7db5bbdda527b90932f8dee84ec3644bfe756199706e2ba")
+}
+
+// UnpackGatewayChangeFailedError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error GatewayChangeFailed(bytes reason)
+func (alarmContract *AlarmContract) UnpackGatewayChangeFailedError(raw []byte) (*AlarmContractGatewayChangeFailed, error) {
+	out := new(AlarmContractGatewayChangeFailed)
+	if err := alarmContract.abi.UnpackIntoInterface(out, "GatewayChangeFailed", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// AlarmContractGatewayChangeInvalid represents a GatewayChangeInvalid error raised by the AlarmContract contract.
+type AlarmContractGatewayChangeInvalid struct {
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error GatewayChangeInvalid()
+func AlarmContractGatewayChangeInvalidErrorID() common.Hash {
+	return common.HexToHash("0x2222219995597fbf7d70c7390c84928c408d943227c88e99c987c7f8e0bb0d49")
+}
+
+// UnpackGatewayChangeInvalidError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error GatewayChangeInvalid()
+func (alarmContract *AlarmContract) UnpackGatewayChangeInvalidError(raw []byte) (*AlarmContractGatewayChangeInvalid, error) {
+	out := new(AlarmContractGatewayChangeInvalid)
+	if err := alarmContract.abi.UnpackIntoInterface(out, "GatewayChangeInvalid", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// AlarmContractGatewayChangeTooEarly represents a GatewayChangeTooEarly error raised by the AlarmContract contract.
+type AlarmContractGatewayChangeTooEarly struct {
+	ExecutableAt *big.Int
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error GatewayChangeTooEarly(uint256 executableAt)
+func AlarmContractGatewayChangeTooEarlyErrorID() common.Hash {
+	return common.HexToHash("0xfc02ec4cc5e87f26cc239f068cc304ec258355f9f5d38c1d97420634aad4a968")
+}
+
+// UnpackGatewayChangeTooEarlyError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error GatewayChangeTooEarly(uint256 executableAt)
+func (alarmContract *AlarmContract) UnpackGatewayChangeTooEarlyError(raw []byte) (*AlarmContractGatewayChangeTooEarly, error) {
+	out := new(AlarmContractGatewayChangeTooEarly)
+	if err := alarmContract.abi.UnpackIntoInterface(out, "GatewayChangeTooEarly", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// AlarmContractGatewayChangeTooLate represents a GatewayChangeTooLate error raised by the AlarmContract contract.
+type AlarmContractGatewayChangeTooLate struct {
+	ExecutableUntil *big.Int
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error GatewayChangeTooLate(uint256 executableUntil)
+func AlarmContractGatewayChangeTooLateErrorID() common.Hash {
+	return common.HexToHash("0xfac8639c286b18dd6f3900cbfa558571b5e2e72eb565b1c5353667a98ab3602a")
+}
+
+// UnpackGatewayChangeTooLateError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error GatewayChangeTooLate(uint256 executableUntil)
+func (alarmContract *AlarmContract) UnpackGatewayChangeTooLateError(raw []byte) (*AlarmContractGatewayChangeTooLate, error) {
+	out := new(AlarmContractGatewayChangeTooLate)
+	if err := alarmContract.abi.UnpackIntoInterface(out, "GatewayChangeTooLate", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// AlarmContractGatewayChangeUnknown represents a GatewayChangeUnknown error raised by the AlarmContract contract.
+type AlarmContractGatewayChangeUnknown struct {
+	Change [32]byte
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error GatewayChangeUnknown(bytes32 change)
+func AlarmContractGatewayChangeUnknownErrorID() common.Hash {
+	return common.HexToHash("0xb434d851c4cc5d3d0f0dd82548c6daadfbeb5cdaa27878c7fd0c2f493bc04368")
+}
+
+// UnpackGatewayChangeUnknownError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error GatewayChangeUnknown(bytes32 change)
+func (alarmContract *AlarmContract) UnpackGatewayChangeUnknownError(raw []byte) (*AlarmContractGatewayChangeUnknown, error) {
+	out := new(AlarmContractGatewayChangeUnknown)
+	if err := alarmContract.abi.UnpackIntoInterface(out, "GatewayChangeUnknown", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// AlarmContractGatewayNotGovernor represents a GatewayNotGovernor error raised by the AlarmContract contract.
+type AlarmContractGatewayNotGovernor struct {
+	Caller common.Address
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error GatewayNotGovernor(address caller)
+func AlarmContractGatewayNotGovernorErrorID() common.Hash {
+	return common.HexToHash("0x35ed8471ac6d0209858ea3ef5fc49586fc715ee5db18bcf9e1acf35f5d8559c0")
+}
+
+// UnpackGatewayNotGovernorError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error GatewayNotGovernor(address caller)
+func (alarmContract *AlarmContract) UnpackGatewayNotGovernorError(raw []byte) (*AlarmContractGatewayNotGovernor, error) {
+	out := new(AlarmContractGatewayNotGovernor)
+	if err := alarmContract.abi.UnpackIntoInterface(out, "GatewayNotGovernor", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// AlarmContractGatewayNothingToWithdraw represents a GatewayNothingToWithdraw error raised by the AlarmContract contract.
+type AlarmContractGatewayNothingToWithdraw struct {
+	Account common.Address
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error GatewayNothingToWithdraw(address account)
+func AlarmContractGatewayNothingToWithdrawErrorID() common.Hash {
+	return common.HexToHash("0x769fc1e79828c6a3b49b2d611be1a9797139aa68f1c6793d2913817c001277a6")
+}
+
+// UnpackGatewayNothingToWithdrawError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error GatewayNothingToWithdraw(address account)
+func (alarmContract *AlarmContract) UnpackGatewayNothingToWithdrawError(raw []byte) (*AlarmContractGatewayNothingToWithdraw, error) {
+	out := new(AlarmContractGatewayNothingToWithdraw)
+	if err := alarmContract.abi.UnpackIntoInterface(out, "GatewayNothingToWithdraw", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// AlarmContractGatewayOnlyScheduled represents a GatewayOnlyScheduled error raised by the AlarmContract contract.
+type AlarmContractGatewayOnlyScheduled struct {
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error GatewayOnlyScheduled()
+func AlarmContractGatewayOnlyScheduledErrorID() common.Hash {
+	return common.HexToHash("0x858770cad86ec8e4d0bfb4dcb44e191e0c5d420f21b672660e126243af0403dd")
+}
+
+// UnpackGatewayOnlyScheduledError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error GatewayOnlyScheduled()
+func (alarmContract *AlarmContract) UnpackGatewayOnlyScheduledError(raw []byte) (*AlarmContractGatewayOnlyScheduled, error) {
+	out := new(AlarmContractGatewayOnlyScheduled)
+	if err := alarmContract.abi.UnpackIntoInterface(out, "GatewayOnlyScheduled", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// AlarmContractGatewayRefundAddressMissing represents a GatewayRefundAddressMissing error raised by the AlarmContract contract.
+type AlarmContractGatewayRefundAddressMissing struct {
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error GatewayRefundAddressMissing()
+func AlarmContractGatewayRefundAddressMissingErrorID() common.Hash {
+	return common.HexToHash("0x1573aa6c479157dcc65aff02251dc6d8f17a76499c4597ad395122d633ec7fd5")
+}
+
+// UnpackGatewayRefundAddressMissingError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error GatewayRefundAddressMissing()
+func (alarmContract *AlarmContract) UnpackGatewayRefundAddressMissingError(raw []byte) (*AlarmContractGatewayRefundAddressMissing, error) {
+	out := new(AlarmContractGatewayRefundAddressMissing)
+	if err := alarmContract.abi.UnpackIntoInterface(out, "GatewayRefundAddressMissing", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// AlarmContractGatewayTransferFailed represents a GatewayTransferFailed error raised by the AlarmContract contract.
+type AlarmContractGatewayTransferFailed struct {
+	Account common.Address
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error GatewayTransferFailed(address account)
+func AlarmContractGatewayTransferFailedErrorID() common.Hash {
+	return common.HexToHash("0x53085c6db6e73a20df9f1d261c1bdd5409ffec0be538a217b512b21cd29d2ad1")
+}
+
+// UnpackGatewayTransferFailedError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error GatewayTransferFailed(address account)
+func (alarmContract *AlarmContract) UnpackGatewayTransferFailedError(raw []byte) (*AlarmContractGatewayTransferFailed, error) {
+	out := new(AlarmContractGatewayTransferFailed)
+	if err := alarmContract.abi.UnpackIntoInterface(out, "GatewayTransferFailed", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// AlarmContractGatewayUnderpriced represents a GatewayUnderpriced error raised by the AlarmContract contract.
+type AlarmContractGatewayUnderpriced struct {
+	Paid   *big.Int
+	Needed *big.Int
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error GatewayUnderpriced(uint256 paid, uint256 needed)
+func AlarmContractGatewayUnderpricedErrorID() common.Hash {
+	return common.HexToHash("0xdf6ad79f3030ded44719fc67825c229b3c1980e87c58877fa0c766683862ef43")
+}
+
+// UnpackGatewayUnderpricedError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error GatewayUnderpriced(uint256 paid, uint256 needed)
+func (alarmContract *AlarmContract) UnpackGatewayUnderpricedError(raw []byte) (*AlarmContractGatewayUnderpriced, error) {
+	out := new(AlarmContractGatewayUnderpriced)
+	if err := alarmContract.abi.UnpackIntoInterface(out, "GatewayUnderpriced", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
 }
 
 // GatewayContractMetaData contains all meta data concerning the GatewayContract contract.
@@ -5636,6 +7349,1490 @@ func (memberNotes *MemberNotes) UnpackGatewayClientOnlyGatewayError(raw []byte) 
 	return out, nil
 }
 
+// OpenAuctionMetaData contains all meta data concerning the OpenAuction contract.
+var OpenAuctionMetaData = bind.MetaData{
+	ABI: "[{\"inputs\":[{\"internalType\":\"contractIGateway\",\"name\":\"gateway_\",\"type\":\"address\"},{\"internalType\":\"contractIAlarm\",\"name\":\"alarms_\",\"type\":\"address\"},{\"internalType\":\"address\",\"name\":\"seller_\",\"type\":\"address\"},{\"internalType\":\"bytes32\",\"name\":\"keyId_\",\"type\":\"bytes32\"},{\"internalType\":\"uint64\",\"name\":\"closesAt_\",\"type\":\"uint64\"},{\"internalType\":\"uint96\",\"name\":\"reservePrice_\",\"type\":\"uint96\"},{\"internalType\":\"uint96\",\"name\":\"minimumDeposit_\",\"type\":\"uint96\"}],\"stateMutability\":\"payable\",\"type\":\"constructor\"},{\"inputs\":[{\"internalType\":\"address\",\"name\":\"alarms\",\"type\":\"address\"}],\"name\":\"AlarmClientNoAlarmContract\",\"type\":\"error\"},{\"inputs\":[{\"internalType\":\"address\",\"name\":\"caller\",\"type\":\"address\"}],\"name\":\"AlarmClientOnlyAlarms\",\"type\":\"error\"},{\"inputs\":[],\"name\":\"AlreadyDecided\",\"type\":\"error\"},{\"inputs\":[],\"name\":\"AuctionAbandoned\",\"type\":\"error\"},{\"inputs\":[],\"name\":\"AuctionClosed\",\"type\":\"error\"},{\"inputs\":[],\"name\":\"AuctionStillOpen\",\"type\":\"error\"},{\"inputs\":[],\"name\":\"BidInPlay\",\"type\":\"error\"},{\"inputs\":[],\"name\":\"BidSizeWrong\",\"type\":\"error\"},{\"inputs\":[{\"internalType\":\"uint256\",\"name\":\"deposit\",\"type\":\"uint256\"},{\"internalType\":\"uint256\",\"name\":\"minimum\",\"type\":\"uint256\"}],\"name\":\"DepositTooSmall\",\"type\":\"error\"},{\"inputs\":[{\"internalType\":\"address\",\"name\":\"caller\",\"type\":\"address\"}],\"name\":\"GatewayClientOnlyGateway\",\"type\":\"error\"},{\"inputs\":[],\"name\":\"NotDecided\",\"type\":\"error\"},{\"inputs\":[],\"name\":\"NothingDue\",\"type\":\"error\"},{\"inputs\":[{\"internalType\":\"uint256\",\"name\":\"reservePrice\",\"type\":\"uint256\"},{\"internalType\":\"uint256\",\"name\":\"minimumDeposit\",\"type\":\"uint256\"}],\"name\":\"PricesInvalid\",\"type\":\"error\"},{\"inputs\":[],\"name\":\"RevealPending\",\"type\":\"error\"},{\"inputs\":[{\"internalType\":\"uint8\",\"name\":\"bits\",\"type\":\"uint8\"},{\"internalType\":\"uint256\",\"name\":\"value\",\"type\":\"uint256\"}],\"name\":\"SafeCastOverflowedUintDowncast\",\"type\":\"error\"},{\"inputs\":[],\"name\":\"TransferFailed\",\"type\":\"error\"},{\"anonymous\":false,\"inputs\":[{\"indexed\":true,\"internalType\":\"address\",\"name\":\"winner\",\"type\":\"address\"},{\"indexed\":false,\"internalType\":\"uint256\",\"name\":\"price\",\"type\":\"uint256\"}],\"name\":\"AuctionDecided\",\"type\":\"event\"},{\"anonymous\":false,\"inputs\":[{\"indexed\":true,\"internalType\":\"address\",\"name\":\"winner\",\"type\":\"address\"},{\"indexed\":false,\"internalType\":\"uint256\",\"name\":\"price\",\"type\":\"uint256\"}],\"name\":\"AuctionSettled\",\"type\":\"event\"},{\"anonymous\":false,\"inputs\":[{\"indexed\":true,\"internalType\":\"uint256\",\"name\":\"bid\",\"type\":\"uint256\"},{\"indexed\":true,\"internalType\":\"address\",\"name\":\"bidder\",\"type\":\"address\"},{\"indexed\":true,\"internalType\":\"bytes32\",\"name\":\"handle\",\"type\":\"bytes32\"},{\"indexed\":false,\"internalType\":\"uint256\",\"name\":\"deposit\",\"type\":\"uint256\"}],\"name\":\"BidPlaced\",\"type\":\"event\"},{\"anonymous\":false,\"inputs\":[{\"indexed\":true,\"internalType\":\"uint256\",\"name\":\"bid\",\"type\":\"uint256\"},{\"indexed\":false,\"internalType\":\"enumStatus\",\"name\":\"status\",\"type\":\"uint8\"}],\"name\":\"BidVoid\",\"type\":\"event\"},{\"anonymous\":false,\"inputs\":[{\"indexed\":true,\"internalType\":\"uint256\",\"name\":\"requestId\",\"type\":\"uint256\"},{\"indexed\":false,\"internalType\":\"uint256\",\"name\":\"bids\",\"type\":\"uint256\"}],\"name\":\"RevealRequested\",\"type\":\"event\"},{\"anonymous\":false,\"inputs\":[{\"indexed\":false,\"internalType\":\"bytes\",\"name\":\"reason\",\"type\":\"bytes\"}],\"name\":\"RoundNotRequested\",\"type\":\"event\"},{\"inputs\":[],\"name\":\"alarm\",\"outputs\":[{\"internalType\":\"bytes32\",\"name\":\"\",\"type\":\"bytes32\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"alarms\",\"outputs\":[{\"internalType\":\"contractIAlarm\",\"name\":\"\",\"type\":\"address\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[{\"internalType\":\"bytes32\",\"name\":\"salt\",\"type\":\"bytes32\"},{\"internalType\":\"bytes\",\"name\":\"ciphertext\",\"type\":\"bytes\"}],\"name\":\"bid\",\"outputs\":[{\"internalType\":\"uint256\",\"name\":\"number\",\"type\":\"uint256\"}],\"stateMutability\":\"payable\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"bidCount\",\"outputs\":[{\"internalType\":\"uint256\",\"name\":\"\",\"type\":\"uint256\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[{\"internalType\":\"uint256\",\"name\":\"\",\"type\":\"uint256\"}],\"name\":\"bids\",\"outputs\":[{\"internalType\":\"address\",\"name\":\"bidder\",\"type\":\"address\"},{\"internalType\":\"uint96\",\"name\":\"deposit\",\"type\":\"uint96\"},{\"internalType\":\"bytes32\",\"name\":\"handle\",\"type\":\"bytes32\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[{\"internalType\":\"uint256\",\"name\":\"\",\"type\":\"uint256\"},{\"internalType\":\"bytes32[]\",\"name\":\"\",\"type\":\"bytes32[]\"},{\"internalType\":\"enumStatus[]\",\"name\":\"statuses\",\"type\":\"uint8[]\"},{\"internalType\":\"bytes[]\",\"name\":\"plaintexts\",\"type\":\"bytes[]\"}],\"name\":\"bidsOpened\",\"outputs\":[],\"stateMutability\":\"nonpayable\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"budget\",\"outputs\":[{\"internalType\":\"uint256\",\"name\":\"\",\"type\":\"uint256\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"closesAt\",\"outputs\":[{\"internalType\":\"uint64\",\"name\":\"\",\"type\":\"uint64\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"gateway\",\"outputs\":[{\"internalType\":\"contractIGateway\",\"name\":\"\",\"type\":\"address\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"isDecided\",\"outputs\":[{\"internalType\":\"bool\",\"name\":\"\",\"type\":\"bool\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"keyId\",\"outputs\":[{\"internalType\":\"bytes32\",\"name\":\"\",\"type\":\"bytes32\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"minimumDeposit\",\"outputs\":[{\"internalType\":\"uint96\",\"name\":\"\",\"type\":\"uint96\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[{\"internalType\":\"bytes32\",\"name\":\"alarm\",\"type\":\"bytes32\"},{\"internalType\":\"bytes\",\"name\":\"data\",\"type\":\"bytes\"}],\"name\":\"onAlarm\",\"outputs\":[],\"stateMutability\":\"payable\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"price\",\"outputs\":[{\"internalType\":\"uint96\",\"name\":\"\",\"type\":\"uint96\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"requestId\",\"outputs\":[{\"internalType\":\"uint256\",\"name\":\"\",\"type\":\"uint256\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"reservePrice\",\"outputs\":[{\"internalType\":\"uint96\",\"name\":\"\",\"type\":\"uint96\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"returnBudget\",\"outputs\":[],\"stateMutability\":\"nonpayable\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"reveal\",\"outputs\":[],\"stateMutability\":\"payable\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"seller\",\"outputs\":[{\"internalType\":\"address\",\"name\":\"\",\"type\":\"address\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"settle\",\"outputs\":[],\"stateMutability\":\"nonpayable\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"settled\",\"outputs\":[{\"internalType\":\"bool\",\"name\":\"\",\"type\":\"bool\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"winner\",\"outputs\":[{\"internalType\":\"address\",\"name\":\"\",\"type\":\"address\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[{\"internalType\":\"uint256\",\"name\":\"number\",\"type\":\"uint256\"}],\"name\":\"withdraw\",\"outputs\":[],\"stateMutability\":\"nonpayable\",\"type\":\"function\"},{\"stateMutability\":\"payable\",\"type\":\"receive\"}]",
+	ID:  "OpenAuction",
+	Bin: "0x6101808060405260e081612757803803809161001b8285610388565b8339810103126102c1578051906001600160a01b03821682036102c15760208101516001600160a01b038116908181036102c15760408301516001600160a01b038116949093908585036102c157606082015160808301516001600160401b0381169691908781036102c15761009f60c061009860a088016103ab565b96016103ab565b6080949094526001600160601b03851680158015610376575b610352575060e05260c05260a0526101205261010052813b1561033f57610140526040516319f7b54160e01b8152621e8480600482015290602090829060249082905afa9081156102cd575f9161030d575b50600181901b906001600160ff1b038116036102d85760405190602082016001600160401b038111838210176102f95760408190525f8352610140516001600160a01b031691348110156102ec5734033481116102d85760209460c491925b60405197889687958694630ff9626560e31b86526004860152621e84806024860152604485015260a060648501525180928160a48601528585015e5f8383018501526084830152601f01601f1916810103019134905af19081156102cd575f91610297575b506101605260405161239790816103c082396080518181816106ad01528181610a4501528181610ce501528181611309015281816118d70152611ea6015260a051818181611072015281816118580152611945015260c05181818161035801526112ae015260e0518181816103af015281816111ad015281816111e701528181611bde0152611d7d01526101005181818161026d0152610f5d015261012051818181610ff2015261121d0152610140518181816101b101526119c7015261016051816102c60152f35b90506020813d6020116102c5575b816102b260209383610388565b810103126102c157515f6101ce565b5f80fd5b3d91506102a5565b6040513d5f823e3d90fd5b634e487b7160e01b5f52601160045260245ffd5b5060c46020945f92610169565b634e487b7160e01b5f52604160045260245ffd5b90506020813d602011610337575b8161032860209383610388565b810103126102c157515f61010a565b3d915061031b565b506318c5ab2160e01b5f5260045260245ffd5b633d8a32a360e01b5f9081526004919091526001600160601b038516602452604490fd5b506001600160601b03851681116100b8565b601f909101601f19168101906001600160401b038211908210176102f957604052565b51906001600160601b03821682036102c15756fe60806040526004361015610029575b3615610018575f80fd5b61002434600554611b2a565b600555005b5f3560e01c806252b732146119a45780626d6cae1461196957806308551a53146118fb578063116191b61461188d57806311da60b41461176f5780632e1a7d4d1461163e57806338263e82146111d157806339a3a99a1461116f5780634423c5f1146110f557806346f9cc5414611016578063636bfbab14610fb05780637aaefa3814610c3b5780638e59974314610bf95780638f77583914610bb6578063a035b1fe14610b6d578063a475b5dd1461037b578063af7c2a3614610323578063b40a5627146102e9578063bb7e8c2814610291578063db2e1eed1461022b578063dfbf53ae146101d5578063e0a2b8d9146101675763ed01bf290361000e5734610163575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc360112610163576020600554604051908152f35b5f80fd5b34610163575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc36011261016357602060405173ffffffffffffffffffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000168152f35b34610163575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc36011261016357602061020d611c53565b73ffffffffffffffffffffffffffffffffffffffff60405191168152f35b34610163575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126101635760206040516bffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000168152f35b34610163575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126101635760206040517f00000000000000000000000000000000000000000000000000000000000000008152f35b34610163575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126101635760205f54604051908152f35b34610163575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126101635760206040517f00000000000000000000000000000000000000000000000000000000000000008152f35b5f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126101635767ffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000164210610b45576103dd611d6e565b610b1d57600354806109fc57506103f2611bd3565b6109d4576002545f6002558061098e575b505b60106002541080610980575b156105825760015480156105705760015f527fb10e2d527612073b26eecdfd717e6a320cf44b4afac2b0732d9fcbe2b7fa0cf654907fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff81016104e55750610476612175565b600254680100000000000000008110156104b85780600161049a9201600255611ba1565b63ffffffff80839493549260031b9316831b921b1916179055610405565b7f4e487b71000000000000000000000000000000000000000000000000000000005f52604160045260245ffd5b60015f8181527fb10e2d527612073b26eecdfd717e6a320cf44b4afac2b0732d9fcbe2b7fa0cf58301547fb10e2d527612073b26eecdfd717e6a320cf44b4afac2b0732d9fcbe2b7fa0cf681905561056b939091907fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff90610564612175565b0183612204565b610476565b634e487b715f5260316020526024601cfd5b6002546105a761059182611c3b565b9161059f6040519384611b60565b808352611c3b565b7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe06020830191013682375f5b82518110156106495760016105fc63ffffffff6105ef84611ba1565b90549060031b1c16611ac1565b50015490835181101561061c5760019160208260051b86010152016105d3565b7f4e487b71000000000000000000000000000000000000000000000000000000005f52603260045260245ffd5b50610652612081565b156109755763ffffffff621e84805b16620493e0019063ffffffff82116108ff57610e105f606060405161068581611b44565b828152826020820152826040820152015273ffffffffffffffffffffffffffffffffffffffff7f00000000000000000000000000000000000000000000000000000000000000001690604051907f4d8b3165000000000000000000000000000000000000000000000000000000008252602082600481865afa80156108b1575f90610934575b67ffffffffffffffff8093508116821061092c575b501667ffffffffffffffff4216019067ffffffffffffffff82116108ff576040519361074b85611b44565b6002855263ffffffff602086019116815267ffffffffffffffff60408601931683526060850192338452604051957f41ba06cc00000000000000000000000000000000000000000000000000000000875260c4870160c06004890152885180915260e4880196905f5b8181106108e9575050507f7aaefa38000000000000000000000000000000000000000000000000000000006024880152519460038610156108bc5773ffffffffffffffffffffffffffffffffffffffff879567ffffffffffffffff87959463ffffffff879660209b60448901525116606487015251166084850152511660a4830152039134905af19081156108b1575f9161087f575b506003557f636f7c8c708e048e354abf12cce3c8388becccbc306c3aca98b59406c7e0a9d360206003549251604051908152a2005b90506020813d6020116108a9575b8161089a60209383611b60565b8101031261016357518261084a565b3d915061088d565b6040513d5f823e3d90fd5b7f4e487b71000000000000000000000000000000000000000000000000000000005f52602160045260245ffd5b82518952602098890198909201916001016107b4565b7f4e487b71000000000000000000000000000000000000000000000000000000005f52601160045260245ffd5b905086610720565b506020823d60201161096d575b8161094e60209383611b60565b810103126101635761096867ffffffffffffffff92611c26565b61070b565b3d9150610941565b63ffffffff5f610661565b50610989612081565b610411565b60070160031c60025f525f5b8181106109a75750610403565b5f7f405787fa12a823e0f2b7631cc41b3ba8828b3321ca811111fa75cd3aa3bb5ace82015560010161099a565b7f8fc60d5d000000000000000000000000000000000000000000000000000000005f5260045ffd5b604051907fad35efd4000000000000000000000000000000000000000000000000000000008252600482015260a08160248173ffffffffffffffffffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000165afa9081156108b1575f91610aae575b5060058110156108bc57600414610582577fb99f6e32000000000000000000000000000000000000000000000000000000005f5260045ffd5b905060a0813d60a011610b15575b81610ac960a09383611b60565b810103126101635780519060058210156101635760208101516004811015610163575060408101519060058210156101635760809150610b0b60608201611c26565b5001515081610a75565b3d9150610abc565b7fd2f096fc000000000000000000000000000000000000000000000000000000005f5260045ffd5b7f6c586317000000000000000000000000000000000000000000000000000000005f5260045ffd5b34610163575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126101635760206bffffffffffffffffffffffff60045416604051908152f35b34610163575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc36011261016357602060ff60045460801c166040519015158152f35b34610163575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc360112610163576020610c31611bd3565b6040519015158152f35b346101635760807ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126101635760243567ffffffffffffffff811161016357610c8a903690600401611af9565b505060443567ffffffffffffffff811161016357610cac903690600401611af9565b9060643567ffffffffffffffff811161016357610ccd903690600401611af9565b9073ffffffffffffffffffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000163303610f8457610d13611d6e565b610b1d575f600355600454916bffffffffffffffffffffffff83169463ffffffff8460601c16945f927fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe185360301935b838110610e1c576bffffffffffffffffffffffff89166fffffffff00000000000000000000000060608a901b167fffffffffffffffffffffffffffffffff000000000000000000000000000000008916178117600455610dc1611bd3565b15610e11577fb0c74813aa0d8b6004b57c1187b294906044c3399d8002327a737f100d33f532602073ffffffffffffffffffffffffffffffffffffffff610e06611c53565b1692604051908152a2005b50610e1a611f94565b005b63ffffffff610e2a82611ba1565b90549060031b1c1690610e3e818686611bc3565b356004811015610163578382101561061c578160051b8801358781121561016357880180359067ffffffffffffffff821161016357602001813603811361016357610e8892612109565b90158015610f4d575b8015610f37575b15610ee85750610ea9818686611bc3565b35916004831015610163577f2c531f35bbe9ece37c18f13b5a24d638b7a54d8041610eb312af46a307eb58566020600194604051908152a25b01610d63565b90916bffffffffffffffffffffffff8b168211610f0a575b5050600190610ee2565b919950975060010163ffffffff81116108ff576bffffffffffffffffffffffff600191981698908a610f00565b50610f4183611ac1565b505460a01c8111610e98565b506bffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000168110610e91565b7f99fab4c8000000000000000000000000000000000000000000000000000000005f523360045260245ffd5b34610163575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126101635760206040516bffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000168152f35b34610163575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126101635761104c611bd3565b15806110e6575b6110be5761105f611e8f565b600554801561109657610e1a905f6005557f0000000000000000000000000000000000000000000000000000000000000000611d2e565b7f86fdb19c000000000000000000000000000000000000000000000000000000005f5260045ffd5b7f17be5b7b000000000000000000000000000000000000000000000000000000005f5260045ffd5b506110ef611d6e565b15611053565b346101635760207ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc360112610163576004355f548110156101635761113b606091611ac1565b50600181549101546040519173ffffffffffffffffffffffffffffffffffffffff8116835260a01c60208301526040820152f35b34610163575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc36011261016357602060405167ffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000168152f35b6111da36611a4f565b919067ffffffffffffffff7f000000000000000000000000000000000000000000000000000000000000000016421015611616576bffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000168034106115e7575060a883036115bf5760a46020927fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe0601f8660405197889687957f6e62937f00000000000000000000000000000000000000000000000000000000875233600488015260248701527f0000000000000000000000000000000000000000000000000000000000000000604487015260806064870152816084870152868601375f858286010152011681010301815f73ffffffffffffffffffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000165af19081156108b1575f9161158d575b505f546bffffffffffffffffffffffff341161155c576040516060810181811067ffffffffffffffff8211176104b85760405233815260208101906bffffffffffffffffffffffff3416825260408101848152680100000000000000008410156104b857600184015f556113ac84611ac1565b939093611530577fffffffffffffffffffffffff000000000000000000000000000000000000000073ffffffffffffffffffffffffffffffffffffffff60019451169182828754161786555160a01b161783555191015561140c81611e37565b91600154680100000000000000008110156104b8576001810160015560015481101561061c5760015f527fb10e2d527612073b26eecdfd717e6a320cf44b4afac2b0732d9fcbe2b7fa0cf68101849055805b61149b575b60208383604051348152827f6cc92317b00587d2a64ece5b73e3f5ab0b0cb1b8b6383f84e74ccc4e794293a1853393a4604051908152f35b7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff810160011c9060015f5284827fb10e2d527612073b26eecdfd717e6a320cf44b4afac2b0732d9fcbe2b7fa0cf601541061152a5760015f527fb10e2d527612073b26eecdfd717e6a320cf44b4afac2b0732d9fcbe2b7fa0cf68281018054929091018054909155558061145e565b50611463565b7f4e487b71000000000000000000000000000000000000000000000000000000005f525f60045260245ffd5b7f6dfcc650000000000000000000000000000000000000000000000000000000005f5260606004523460245260445ffd5b90506020813d6020116115b7575b816115a860209383611b60565b81010312610163575181611339565b3d915061159b565b7fb42c3587000000000000000000000000000000000000000000000000000000005f5260045ffd5b7f4a77f2fa000000000000000000000000000000000000000000000000000000005f523460045260245260445ffd5b7f36b6b46d000000000000000000000000000000000000000000000000000000005f5260045ffd5b346101635760207ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126101635760043561167981611ac1565b50908154918260a01c9160018101908181116108ff576004549163ffffffff8360601c1614906116a7611bd3565b1561170c575080611703575b6116e2575b505b81156110965773ffffffffffffffffffffffffffffffffffffffff610e1a9316809155611d2e565b916bffffffffffffffffffffffff6116fc92931690611b37565b90836116b8565b508215156116b3565b9150611716611d6e565b15918261174d575b5050156116ba577f2fdccd7b000000000000000000000000000000000000000000000000000000005f5260045ffd5b909150811561175f575b50848061171e565b6117699150611dca565b84611757565b34610163575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc360112610163576117a5611bd3565b156110be5760045460ff8160801c16801561187c575b61109657807001000000000000000000000000000000007fffffffffffffffffffffffffffffff00ffffffffffffffffffffffffffffffff610e1a9316176004556bffffffffffffffffffffffff611811611c53565b9116907f15bff754355d68fa38fb3ca8459829a807947cbf186c0f47d283d8dbbfcad568602073ffffffffffffffffffffffffffffffffffffffff604051938585521692a27f0000000000000000000000000000000000000000000000000000000000000000611d2e565b5063ffffffff8160601c16156117bb565b34610163575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc36011261016357602060405173ffffffffffffffffffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000168152f35b34610163575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc36011261016357602060405173ffffffffffffffffffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000168152f35b34610163575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc360112610163576020600354604051908152f35b6119ad36611a4f565b50505073ffffffffffffffffffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000163303611a23576119f934600554611b2a565b6005556003541580611a14575b611a0c57005b610e1a611f94565b50611a1d611bd3565b15611a06565b7f04de6220000000000000000000000000000000000000000000000000000000005f523360045260245ffd5b60407ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc820112610163576004359160243567ffffffffffffffff811161016357826023820112156101635780600401359267ffffffffffffffff84116101635760248483010111610163576024019190565b5f5481101561061c575f80805260019190911b7f290decd9548b62a8d60345a988386fc84ba6bc95484008f6362f93160ef3e5630191565b9181601f840112156101635782359167ffffffffffffffff8311610163576020808501948460051b01011161016357565b919082018092116108ff57565b919082039182116108ff57565b6080810190811067ffffffffffffffff8211176104b857604052565b90601f7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe0910116810190811067ffffffffffffffff8211176104b857604052565b9060025482101561061c5760025f52601c60205f208360031c019260021b1690565b919081101561061c5760051b0190565b67ffffffffffffffff7f00000000000000000000000000000000000000000000000000000000000000001642101580611c1c575b80611c0f5790565b50611c18612081565b1590565b5060035415611c07565b519067ffffffffffffffff8216820361016357565b67ffffffffffffffff81116104b85760051b60200190565b63ffffffff60045460601c1680151580611cc3575b15611cbe577fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff0163ffffffff81116108ff57611cb873ffffffffffffffffffffffffffffffffffffffff91611ac1565b50541690565b505f90565b50611ccc611bd3565b611c68565b3d15611d29573d9067ffffffffffffffff82116104b85760405191611d1e60207fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe0601f8401160184611b60565b82523d5f602084013e565b606090565b5f80809381935af1611d3e611cd1565b5015611d4657565b7f90b8ec18000000000000000000000000000000000000000000000000000000005f5260045ffd5b62278d0067ffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000160167ffffffffffffffff81116108ff5767ffffffffffffffff16421180611dc15790565b50611c18611bd3565b611dd381611ac1565b505460a01c6bffffffffffffffffffffffff600454161015611cbe57600354611e1357611e0e611e016120d7565b90549060031b1c91611e37565b101590565b6002541561061c5760025f52611e0e611e3563ffffffff60205f205416611e37565b915b611e4081611ac1565b505460a01c6bffffffffffffffffffffffff036bffffffffffffffffffffffff81116108ff5760a01b7fffffffffffffffffffffffff0000000000000000000000000000000000000000161790565b73ffffffffffffffffffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000166040517f75807250000000000000000000000000000000000000000000000000000000008152306004820152602081602481855afa9081156108b1575f91611f62575b50611f115750565b803b15610163575f80916004604051809481937f3ccfd60b0000000000000000000000000000000000000000000000000000000083525af180156108b157611f565750565b5f611f6091611b60565b565b90506020813d602011611f8c575b81611f7d60209383611b60565b8101031261016357515f611f09565b3d9150611f70565b6005545f90303b15610163576040517fa475b5dd0000000000000000000000000000000000000000000000000000000081525f8160048185305af1908161206c575b5061205457507f08b9f7da792b9f6f3cc0a727dd0beb49716bbf722886c5b17411d0ba3ffb844f906040612008611cd1565b7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe0601f6020845195869482865280519283918282890152018787015e85828601015201168101030190a1565b6120619150600554611b37565b600555611f60611e8f565b6120799193505f90611b60565b5f915f611fd6565b60015415158061208e5790565b506120976120d7565b90549060031b1c60a01c6bffffffffffffffffffffffff036bffffffffffffffffffffffff81116108ff576bffffffffffffffffffffffff600454161090565b6001541561061c5760015f9081527fb10e2d527612073b26eecdfd717e6a320cf44b4afac2b0732d9fcbe2b7fa0cf691565b60048110156108bc5760011480159061216a575b61216257359060208110612132575b50600191565b7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff9060200360031b1b165f61212c565b50505f905f90565b50602082141561211d565b60015480156121d7577fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff0160015481101561061c5760015f8181527fb10e2d527612073b26eecdfd717e6a320cf44b4afac2b0732d9fcbe2b7fa0cf683015555565b7f4e487b71000000000000000000000000000000000000000000000000000000005f52603160045260245ffd5b939291907f7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff821015612358578160011b946001860195600281018381105f146122ef576002600183612259865f5260205f2090565b0101549261226a855f5260205f2090565b0101549061227987848a61235f565b80156122de575b612290575b505050505050505050565b6122d0986122a56122b0936122cb958b61235f565b829015159118021890565b5f838152602090208082018054919096018054909655909455565b612204565b5f8080808080808080612285565b506122ea87838a61235f565b612280565b508287949710612303575b50505050505050565b84600161232092612317855f5260205f2090565b0101548761235f565b61232b575b806122fa565b5f81815260209020808401805491909701805490975590955561234d94612204565b5f8080808080612325565b5050505050565b600114612393577f4e487b71000000000000000000000000000000000000000000000000000000005f52605160045260245ffd5b109056",
+}
+
+// OpenAuction is an auto generated Go binding around an Ethereum contract.
+type OpenAuction struct {
+	abi abi.ABI
+}
+
+// GetABI returns the ABI associated with this contract binding.
+func (c *OpenAuction) GetABI() abi.ABI {
+	return c.abi
+}
+
+// NewOpenAuction creates a new instance of OpenAuction.
+func NewOpenAuction() *OpenAuction {
+	parsed, err := OpenAuctionMetaData.ParseABI()
+	if err != nil {
+		panic(errors.New("invalid ABI: " + err.Error()))
+	}
+	return &OpenAuction{abi: *parsed}
+}
+
+// Instance creates a wrapper for a deployed contract instance at the given address.
+// Use this to create the instance object passed to abigen v2 library functions Call, Transact, etc.
+func (c *OpenAuction) Instance(backend bind.ContractBackend, addr common.Address) *bind.BoundContract {
+	return bind.NewBoundContract(addr, c.abi, backend, backend, backend)
+}
+
+// PackConstructor is the Go binding used to pack the parameters required for
+// contract deployment.
+//
+// Solidity: constructor(address gateway_, address alarms_, address seller_, bytes32 keyId_, uint64 closesAt_, uint96 reservePrice_, uint96 minimumDeposit_) payable returns()
+func (openAuction *OpenAuction) PackConstructor(gateway_ common.Address, alarms_ common.Address, seller_ common.Address, keyId_ [32]byte, closesAt_ uint64, reservePrice_ *big.Int, minimumDeposit_ *big.Int) []byte {
+	enc, err := openAuction.abi.Pack("", gateway_, alarms_, seller_, keyId_, closesAt_, reservePrice_, minimumDeposit_)
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// PackAlarm is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0xbb7e8c28.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function alarm() view returns(bytes32)
+func (openAuction *OpenAuction) PackAlarm() []byte {
+	enc, err := openAuction.abi.Pack("alarm")
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackAlarm is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0xbb7e8c28.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function alarm() view returns(bytes32)
+func (openAuction *OpenAuction) TryPackAlarm() ([]byte, error) {
+	return openAuction.abi.Pack("alarm")
+}
+
+// UnpackAlarm is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0xbb7e8c28.
+//
+// Solidity: function alarm() view returns(bytes32)
+func (openAuction *OpenAuction) UnpackAlarm(data []byte) ([32]byte, error) {
+	out, err := openAuction.abi.Unpack("alarm", data)
+	if err != nil {
+		return *new([32]byte), err
+	}
+	out0 := *abi.ConvertType(out[0], new([32]byte)).(*[32]byte)
+	return out0, nil
+}
+
+// PackAlarms is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0xe0a2b8d9.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function alarms() view returns(address)
+func (openAuction *OpenAuction) PackAlarms() []byte {
+	enc, err := openAuction.abi.Pack("alarms")
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackAlarms is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0xe0a2b8d9.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function alarms() view returns(address)
+func (openAuction *OpenAuction) TryPackAlarms() ([]byte, error) {
+	return openAuction.abi.Pack("alarms")
+}
+
+// UnpackAlarms is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0xe0a2b8d9.
+//
+// Solidity: function alarms() view returns(address)
+func (openAuction *OpenAuction) UnpackAlarms(data []byte) (common.Address, error) {
+	out, err := openAuction.abi.Unpack("alarms", data)
+	if err != nil {
+		return *new(common.Address), err
+	}
+	out0 := *abi.ConvertType(out[0], new(common.Address)).(*common.Address)
+	return out0, nil
+}
+
+// PackBid is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x38263e82.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function bid(bytes32 salt, bytes ciphertext) payable returns(uint256 number)
+func (openAuction *OpenAuction) PackBid(salt [32]byte, ciphertext []byte) []byte {
+	enc, err := openAuction.abi.Pack("bid", salt, ciphertext)
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackBid is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x38263e82.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function bid(bytes32 salt, bytes ciphertext) payable returns(uint256 number)
+func (openAuction *OpenAuction) TryPackBid(salt [32]byte, ciphertext []byte) ([]byte, error) {
+	return openAuction.abi.Pack("bid", salt, ciphertext)
+}
+
+// UnpackBid is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0x38263e82.
+//
+// Solidity: function bid(bytes32 salt, bytes ciphertext) payable returns(uint256 number)
+func (openAuction *OpenAuction) UnpackBid(data []byte) (*big.Int, error) {
+	out, err := openAuction.abi.Unpack("bid", data)
+	if err != nil {
+		return new(big.Int), err
+	}
+	out0 := abi.ConvertType(out[0], new(big.Int)).(*big.Int)
+	return out0, nil
+}
+
+// PackBidCount is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0xb40a5627.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function bidCount() view returns(uint256)
+func (openAuction *OpenAuction) PackBidCount() []byte {
+	enc, err := openAuction.abi.Pack("bidCount")
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackBidCount is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0xb40a5627.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function bidCount() view returns(uint256)
+func (openAuction *OpenAuction) TryPackBidCount() ([]byte, error) {
+	return openAuction.abi.Pack("bidCount")
+}
+
+// UnpackBidCount is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0xb40a5627.
+//
+// Solidity: function bidCount() view returns(uint256)
+func (openAuction *OpenAuction) UnpackBidCount(data []byte) (*big.Int, error) {
+	out, err := openAuction.abi.Unpack("bidCount", data)
+	if err != nil {
+		return new(big.Int), err
+	}
+	out0 := abi.ConvertType(out[0], new(big.Int)).(*big.Int)
+	return out0, nil
+}
+
+// PackBids is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x4423c5f1.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function bids(uint256 ) view returns(address bidder, uint96 deposit, bytes32 handle)
+func (openAuction *OpenAuction) PackBids(arg0 *big.Int) []byte {
+	enc, err := openAuction.abi.Pack("bids", arg0)
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackBids is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x4423c5f1.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function bids(uint256 ) view returns(address bidder, uint96 deposit, bytes32 handle)
+func (openAuction *OpenAuction) TryPackBids(arg0 *big.Int) ([]byte, error) {
+	return openAuction.abi.Pack("bids", arg0)
+}
+
+// BidsOutput serves as a container for the return parameters of contract
+// method Bids.
+type BidsOutput struct {
+	Bidder  common.Address
+	Deposit *big.Int
+	Handle  [32]byte
+}
+
+// UnpackBids is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0x4423c5f1.
+//
+// Solidity: function bids(uint256 ) view returns(address bidder, uint96 deposit, bytes32 handle)
+func (openAuction *OpenAuction) UnpackBids(data []byte) (BidsOutput, error) {
+	out, err := openAuction.abi.Unpack("bids", data)
+	outstruct := new(BidsOutput)
+	if err != nil {
+		return *outstruct, err
+	}
+	outstruct.Bidder = *abi.ConvertType(out[0], new(common.Address)).(*common.Address)
+	outstruct.Deposit = abi.ConvertType(out[1], new(big.Int)).(*big.Int)
+	outstruct.Handle = *abi.ConvertType(out[2], new([32]byte)).(*[32]byte)
+	return *outstruct, nil
+}
+
+// PackBidsOpened is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x7aaefa38.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function bidsOpened(uint256 , bytes32[] , uint8[] statuses, bytes[] plaintexts) returns()
+func (openAuction *OpenAuction) PackBidsOpened(arg0 *big.Int, arg1 [][32]byte, statuses []uint8, plaintexts [][]byte) []byte {
+	enc, err := openAuction.abi.Pack("bidsOpened", arg0, arg1, statuses, plaintexts)
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackBidsOpened is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x7aaefa38.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function bidsOpened(uint256 , bytes32[] , uint8[] statuses, bytes[] plaintexts) returns()
+func (openAuction *OpenAuction) TryPackBidsOpened(arg0 *big.Int, arg1 [][32]byte, statuses []uint8, plaintexts [][]byte) ([]byte, error) {
+	return openAuction.abi.Pack("bidsOpened", arg0, arg1, statuses, plaintexts)
+}
+
+// PackBudget is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0xed01bf29.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function budget() view returns(uint256)
+func (openAuction *OpenAuction) PackBudget() []byte {
+	enc, err := openAuction.abi.Pack("budget")
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackBudget is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0xed01bf29.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function budget() view returns(uint256)
+func (openAuction *OpenAuction) TryPackBudget() ([]byte, error) {
+	return openAuction.abi.Pack("budget")
+}
+
+// UnpackBudget is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0xed01bf29.
+//
+// Solidity: function budget() view returns(uint256)
+func (openAuction *OpenAuction) UnpackBudget(data []byte) (*big.Int, error) {
+	out, err := openAuction.abi.Unpack("budget", data)
+	if err != nil {
+		return new(big.Int), err
+	}
+	out0 := abi.ConvertType(out[0], new(big.Int)).(*big.Int)
+	return out0, nil
+}
+
+// PackClosesAt is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x39a3a99a.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function closesAt() view returns(uint64)
+func (openAuction *OpenAuction) PackClosesAt() []byte {
+	enc, err := openAuction.abi.Pack("closesAt")
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackClosesAt is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x39a3a99a.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function closesAt() view returns(uint64)
+func (openAuction *OpenAuction) TryPackClosesAt() ([]byte, error) {
+	return openAuction.abi.Pack("closesAt")
+}
+
+// UnpackClosesAt is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0x39a3a99a.
+//
+// Solidity: function closesAt() view returns(uint64)
+func (openAuction *OpenAuction) UnpackClosesAt(data []byte) (uint64, error) {
+	out, err := openAuction.abi.Unpack("closesAt", data)
+	if err != nil {
+		return *new(uint64), err
+	}
+	out0 := *abi.ConvertType(out[0], new(uint64)).(*uint64)
+	return out0, nil
+}
+
+// PackGateway is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x116191b6.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function gateway() view returns(address)
+func (openAuction *OpenAuction) PackGateway() []byte {
+	enc, err := openAuction.abi.Pack("gateway")
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackGateway is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x116191b6.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function gateway() view returns(address)
+func (openAuction *OpenAuction) TryPackGateway() ([]byte, error) {
+	return openAuction.abi.Pack("gateway")
+}
+
+// UnpackGateway is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0x116191b6.
+//
+// Solidity: function gateway() view returns(address)
+func (openAuction *OpenAuction) UnpackGateway(data []byte) (common.Address, error) {
+	out, err := openAuction.abi.Unpack("gateway", data)
+	if err != nil {
+		return *new(common.Address), err
+	}
+	out0 := *abi.ConvertType(out[0], new(common.Address)).(*common.Address)
+	return out0, nil
+}
+
+// PackIsDecided is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x8e599743.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function isDecided() view returns(bool)
+func (openAuction *OpenAuction) PackIsDecided() []byte {
+	enc, err := openAuction.abi.Pack("isDecided")
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackIsDecided is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x8e599743.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function isDecided() view returns(bool)
+func (openAuction *OpenAuction) TryPackIsDecided() ([]byte, error) {
+	return openAuction.abi.Pack("isDecided")
+}
+
+// UnpackIsDecided is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0x8e599743.
+//
+// Solidity: function isDecided() view returns(bool)
+func (openAuction *OpenAuction) UnpackIsDecided(data []byte) (bool, error) {
+	out, err := openAuction.abi.Unpack("isDecided", data)
+	if err != nil {
+		return *new(bool), err
+	}
+	out0 := *abi.ConvertType(out[0], new(bool)).(*bool)
+	return out0, nil
+}
+
+// PackKeyId is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0xaf7c2a36.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function keyId() view returns(bytes32)
+func (openAuction *OpenAuction) PackKeyId() []byte {
+	enc, err := openAuction.abi.Pack("keyId")
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackKeyId is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0xaf7c2a36.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function keyId() view returns(bytes32)
+func (openAuction *OpenAuction) TryPackKeyId() ([]byte, error) {
+	return openAuction.abi.Pack("keyId")
+}
+
+// UnpackKeyId is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0xaf7c2a36.
+//
+// Solidity: function keyId() view returns(bytes32)
+func (openAuction *OpenAuction) UnpackKeyId(data []byte) ([32]byte, error) {
+	out, err := openAuction.abi.Unpack("keyId", data)
+	if err != nil {
+		return *new([32]byte), err
+	}
+	out0 := *abi.ConvertType(out[0], new([32]byte)).(*[32]byte)
+	return out0, nil
+}
+
+// PackMinimumDeposit is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x636bfbab.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function minimumDeposit() view returns(uint96)
+func (openAuction *OpenAuction) PackMinimumDeposit() []byte {
+	enc, err := openAuction.abi.Pack("minimumDeposit")
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackMinimumDeposit is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x636bfbab.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function minimumDeposit() view returns(uint96)
+func (openAuction *OpenAuction) TryPackMinimumDeposit() ([]byte, error) {
+	return openAuction.abi.Pack("minimumDeposit")
+}
+
+// UnpackMinimumDeposit is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0x636bfbab.
+//
+// Solidity: function minimumDeposit() view returns(uint96)
+func (openAuction *OpenAuction) UnpackMinimumDeposit(data []byte) (*big.Int, error) {
+	out, err := openAuction.abi.Unpack("minimumDeposit", data)
+	if err != nil {
+		return new(big.Int), err
+	}
+	out0 := abi.ConvertType(out[0], new(big.Int)).(*big.Int)
+	return out0, nil
+}
+
+// PackOnAlarm is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x0052b732.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function onAlarm(bytes32 alarm, bytes data) payable returns()
+func (openAuction *OpenAuction) PackOnAlarm(alarm [32]byte, data []byte) []byte {
+	enc, err := openAuction.abi.Pack("onAlarm", alarm, data)
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackOnAlarm is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x0052b732.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function onAlarm(bytes32 alarm, bytes data) payable returns()
+func (openAuction *OpenAuction) TryPackOnAlarm(alarm [32]byte, data []byte) ([]byte, error) {
+	return openAuction.abi.Pack("onAlarm", alarm, data)
+}
+
+// PackPrice is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0xa035b1fe.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function price() view returns(uint96)
+func (openAuction *OpenAuction) PackPrice() []byte {
+	enc, err := openAuction.abi.Pack("price")
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackPrice is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0xa035b1fe.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function price() view returns(uint96)
+func (openAuction *OpenAuction) TryPackPrice() ([]byte, error) {
+	return openAuction.abi.Pack("price")
+}
+
+// UnpackPrice is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0xa035b1fe.
+//
+// Solidity: function price() view returns(uint96)
+func (openAuction *OpenAuction) UnpackPrice(data []byte) (*big.Int, error) {
+	out, err := openAuction.abi.Unpack("price", data)
+	if err != nil {
+		return new(big.Int), err
+	}
+	out0 := abi.ConvertType(out[0], new(big.Int)).(*big.Int)
+	return out0, nil
+}
+
+// PackRequestId is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x006d6cae.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function requestId() view returns(uint256)
+func (openAuction *OpenAuction) PackRequestId() []byte {
+	enc, err := openAuction.abi.Pack("requestId")
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackRequestId is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x006d6cae.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function requestId() view returns(uint256)
+func (openAuction *OpenAuction) TryPackRequestId() ([]byte, error) {
+	return openAuction.abi.Pack("requestId")
+}
+
+// UnpackRequestId is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0x006d6cae.
+//
+// Solidity: function requestId() view returns(uint256)
+func (openAuction *OpenAuction) UnpackRequestId(data []byte) (*big.Int, error) {
+	out, err := openAuction.abi.Unpack("requestId", data)
+	if err != nil {
+		return new(big.Int), err
+	}
+	out0 := abi.ConvertType(out[0], new(big.Int)).(*big.Int)
+	return out0, nil
+}
+
+// PackReservePrice is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0xdb2e1eed.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function reservePrice() view returns(uint96)
+func (openAuction *OpenAuction) PackReservePrice() []byte {
+	enc, err := openAuction.abi.Pack("reservePrice")
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackReservePrice is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0xdb2e1eed.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function reservePrice() view returns(uint96)
+func (openAuction *OpenAuction) TryPackReservePrice() ([]byte, error) {
+	return openAuction.abi.Pack("reservePrice")
+}
+
+// UnpackReservePrice is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0xdb2e1eed.
+//
+// Solidity: function reservePrice() view returns(uint96)
+func (openAuction *OpenAuction) UnpackReservePrice(data []byte) (*big.Int, error) {
+	out, err := openAuction.abi.Unpack("reservePrice", data)
+	if err != nil {
+		return new(big.Int), err
+	}
+	out0 := abi.ConvertType(out[0], new(big.Int)).(*big.Int)
+	return out0, nil
+}
+
+// PackReturnBudget is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x46f9cc54.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function returnBudget() returns()
+func (openAuction *OpenAuction) PackReturnBudget() []byte {
+	enc, err := openAuction.abi.Pack("returnBudget")
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackReturnBudget is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x46f9cc54.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function returnBudget() returns()
+func (openAuction *OpenAuction) TryPackReturnBudget() ([]byte, error) {
+	return openAuction.abi.Pack("returnBudget")
+}
+
+// PackReveal is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0xa475b5dd.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function reveal() payable returns()
+func (openAuction *OpenAuction) PackReveal() []byte {
+	enc, err := openAuction.abi.Pack("reveal")
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackReveal is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0xa475b5dd.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function reveal() payable returns()
+func (openAuction *OpenAuction) TryPackReveal() ([]byte, error) {
+	return openAuction.abi.Pack("reveal")
+}
+
+// PackSeller is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x08551a53.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function seller() view returns(address)
+func (openAuction *OpenAuction) PackSeller() []byte {
+	enc, err := openAuction.abi.Pack("seller")
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackSeller is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x08551a53.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function seller() view returns(address)
+func (openAuction *OpenAuction) TryPackSeller() ([]byte, error) {
+	return openAuction.abi.Pack("seller")
+}
+
+// UnpackSeller is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0x08551a53.
+//
+// Solidity: function seller() view returns(address)
+func (openAuction *OpenAuction) UnpackSeller(data []byte) (common.Address, error) {
+	out, err := openAuction.abi.Unpack("seller", data)
+	if err != nil {
+		return *new(common.Address), err
+	}
+	out0 := *abi.ConvertType(out[0], new(common.Address)).(*common.Address)
+	return out0, nil
+}
+
+// PackSettle is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x11da60b4.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function settle() returns()
+func (openAuction *OpenAuction) PackSettle() []byte {
+	enc, err := openAuction.abi.Pack("settle")
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackSettle is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x11da60b4.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function settle() returns()
+func (openAuction *OpenAuction) TryPackSettle() ([]byte, error) {
+	return openAuction.abi.Pack("settle")
+}
+
+// PackSettled is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x8f775839.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function settled() view returns(bool)
+func (openAuction *OpenAuction) PackSettled() []byte {
+	enc, err := openAuction.abi.Pack("settled")
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackSettled is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x8f775839.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function settled() view returns(bool)
+func (openAuction *OpenAuction) TryPackSettled() ([]byte, error) {
+	return openAuction.abi.Pack("settled")
+}
+
+// UnpackSettled is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0x8f775839.
+//
+// Solidity: function settled() view returns(bool)
+func (openAuction *OpenAuction) UnpackSettled(data []byte) (bool, error) {
+	out, err := openAuction.abi.Unpack("settled", data)
+	if err != nil {
+		return *new(bool), err
+	}
+	out0 := *abi.ConvertType(out[0], new(bool)).(*bool)
+	return out0, nil
+}
+
+// PackWinner is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0xdfbf53ae.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function winner() view returns(address)
+func (openAuction *OpenAuction) PackWinner() []byte {
+	enc, err := openAuction.abi.Pack("winner")
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackWinner is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0xdfbf53ae.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function winner() view returns(address)
+func (openAuction *OpenAuction) TryPackWinner() ([]byte, error) {
+	return openAuction.abi.Pack("winner")
+}
+
+// UnpackWinner is the Go binding that unpacks the parameters returned
+// from invoking the contract method with ID 0xdfbf53ae.
+//
+// Solidity: function winner() view returns(address)
+func (openAuction *OpenAuction) UnpackWinner(data []byte) (common.Address, error) {
+	out, err := openAuction.abi.Unpack("winner", data)
+	if err != nil {
+		return *new(common.Address), err
+	}
+	out0 := *abi.ConvertType(out[0], new(common.Address)).(*common.Address)
+	return out0, nil
+}
+
+// PackWithdraw is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x2e1a7d4d.  This method will panic if any
+// invalid/nil inputs are passed.
+//
+// Solidity: function withdraw(uint256 number) returns()
+func (openAuction *OpenAuction) PackWithdraw(number *big.Int) []byte {
+	enc, err := openAuction.abi.Pack("withdraw", number)
+	if err != nil {
+		panic(err)
+	}
+	return enc
+}
+
+// TryPackWithdraw is the Go binding used to pack the parameters required for calling
+// the contract method with ID 0x2e1a7d4d.  This method will return an error
+// if any inputs are invalid/nil.
+//
+// Solidity: function withdraw(uint256 number) returns()
+func (openAuction *OpenAuction) TryPackWithdraw(number *big.Int) ([]byte, error) {
+	return openAuction.abi.Pack("withdraw", number)
+}
+
+// OpenAuctionAuctionDecided represents a AuctionDecided event raised by the OpenAuction contract.
+type OpenAuctionAuctionDecided struct {
+	Winner common.Address
+	Price  *big.Int
+	Raw    *types.Log // Blockchain specific contextual infos
+}
+
+const OpenAuctionAuctionDecidedEventName = "AuctionDecided"
+
+// ContractEventName returns the user-defined event name.
+func (OpenAuctionAuctionDecided) ContractEventName() string {
+	return OpenAuctionAuctionDecidedEventName
+}
+
+// UnpackAuctionDecidedEvent is the Go binding that unpacks the event data emitted
+// by contract.
+//
+// Solidity: event AuctionDecided(address indexed winner, uint256 price)
+func (openAuction *OpenAuction) UnpackAuctionDecidedEvent(log *types.Log) (*OpenAuctionAuctionDecided, error) {
+	event := "AuctionDecided"
+	if len(log.Topics) == 0 {
+		return nil, bind.ErrNoEventSignature
+	}
+	if log.Topics[0] != openAuction.abi.Events[event].ID {
+		return nil, bind.ErrEventSignatureMismatch
+	}
+	out := new(OpenAuctionAuctionDecided)
+	if len(log.Data) > 0 {
+		if err := openAuction.abi.UnpackIntoInterface(out, event, log.Data); err != nil {
+			return nil, err
+		}
+	}
+	var indexed abi.Arguments
+	for _, arg := range openAuction.abi.Events[event].Inputs {
+		if arg.Indexed {
+			indexed = append(indexed, arg)
+		}
+	}
+	if err := abi.ParseTopics(out, indexed, log.Topics[1:]); err != nil {
+		return nil, err
+	}
+	out.Raw = log
+	return out, nil
+}
+
+// OpenAuctionAuctionSettled represents a AuctionSettled event raised by the OpenAuction contract.
+type OpenAuctionAuctionSettled struct {
+	Winner common.Address
+	Price  *big.Int
+	Raw    *types.Log // Blockchain specific contextual infos
+}
+
+const OpenAuctionAuctionSettledEventName = "AuctionSettled"
+
+// ContractEventName returns the user-defined event name.
+func (OpenAuctionAuctionSettled) ContractEventName() string {
+	return OpenAuctionAuctionSettledEventName
+}
+
+// UnpackAuctionSettledEvent is the Go binding that unpacks the event data emitted
+// by contract.
+//
+// Solidity: event AuctionSettled(address indexed winner, uint256 price)
+func (openAuction *OpenAuction) UnpackAuctionSettledEvent(log *types.Log) (*OpenAuctionAuctionSettled, error) {
+	event := "AuctionSettled"
+	if len(log.Topics) == 0 {
+		return nil, bind.ErrNoEventSignature
+	}
+	if log.Topics[0] != openAuction.abi.Events[event].ID {
+		return nil, bind.ErrEventSignatureMismatch
+	}
+	out := new(OpenAuctionAuctionSettled)
+	if len(log.Data) > 0 {
+		if err := openAuction.abi.UnpackIntoInterface(out, event, log.Data); err != nil {
+			return nil, err
+		}
+	}
+	var indexed abi.Arguments
+	for _, arg := range openAuction.abi.Events[event].Inputs {
+		if arg.Indexed {
+			indexed = append(indexed, arg)
+		}
+	}
+	if err := abi.ParseTopics(out, indexed, log.Topics[1:]); err != nil {
+		return nil, err
+	}
+	out.Raw = log
+	return out, nil
+}
+
+// OpenAuctionBidPlaced represents a BidPlaced event raised by the OpenAuction contract.
+type OpenAuctionBidPlaced struct {
+	Bid     *big.Int
+	Bidder  common.Address
+	Handle  [32]byte
+	Deposit *big.Int
+	Raw     *types.Log // Blockchain specific contextual infos
+}
+
+const OpenAuctionBidPlacedEventName = "BidPlaced"
+
+// ContractEventName returns the user-defined event name.
+func (OpenAuctionBidPlaced) ContractEventName() string {
+	return OpenAuctionBidPlacedEventName
+}
+
+// UnpackBidPlacedEvent is the Go binding that unpacks the event data emitted
+// by contract.
+//
+// Solidity: event BidPlaced(uint256 indexed bid, address indexed bidder, bytes32 indexed handle, uint256 deposit)
+func (openAuction *OpenAuction) UnpackBidPlacedEvent(log *types.Log) (*OpenAuctionBidPlaced, error) {
+	event := "BidPlaced"
+	if len(log.Topics) == 0 {
+		return nil, bind.ErrNoEventSignature
+	}
+	if log.Topics[0] != openAuction.abi.Events[event].ID {
+		return nil, bind.ErrEventSignatureMismatch
+	}
+	out := new(OpenAuctionBidPlaced)
+	if len(log.Data) > 0 {
+		if err := openAuction.abi.UnpackIntoInterface(out, event, log.Data); err != nil {
+			return nil, err
+		}
+	}
+	var indexed abi.Arguments
+	for _, arg := range openAuction.abi.Events[event].Inputs {
+		if arg.Indexed {
+			indexed = append(indexed, arg)
+		}
+	}
+	if err := abi.ParseTopics(out, indexed, log.Topics[1:]); err != nil {
+		return nil, err
+	}
+	out.Raw = log
+	return out, nil
+}
+
+// OpenAuctionBidVoid represents a BidVoid event raised by the OpenAuction contract.
+type OpenAuctionBidVoid struct {
+	Bid    *big.Int
+	Status uint8
+	Raw    *types.Log // Blockchain specific contextual infos
+}
+
+const OpenAuctionBidVoidEventName = "BidVoid"
+
+// ContractEventName returns the user-defined event name.
+func (OpenAuctionBidVoid) ContractEventName() string {
+	return OpenAuctionBidVoidEventName
+}
+
+// UnpackBidVoidEvent is the Go binding that unpacks the event data emitted
+// by contract.
+//
+// Solidity: event BidVoid(uint256 indexed bid, uint8 status)
+func (openAuction *OpenAuction) UnpackBidVoidEvent(log *types.Log) (*OpenAuctionBidVoid, error) {
+	event := "BidVoid"
+	if len(log.Topics) == 0 {
+		return nil, bind.ErrNoEventSignature
+	}
+	if log.Topics[0] != openAuction.abi.Events[event].ID {
+		return nil, bind.ErrEventSignatureMismatch
+	}
+	out := new(OpenAuctionBidVoid)
+	if len(log.Data) > 0 {
+		if err := openAuction.abi.UnpackIntoInterface(out, event, log.Data); err != nil {
+			return nil, err
+		}
+	}
+	var indexed abi.Arguments
+	for _, arg := range openAuction.abi.Events[event].Inputs {
+		if arg.Indexed {
+			indexed = append(indexed, arg)
+		}
+	}
+	if err := abi.ParseTopics(out, indexed, log.Topics[1:]); err != nil {
+		return nil, err
+	}
+	out.Raw = log
+	return out, nil
+}
+
+// OpenAuctionRevealRequested represents a RevealRequested event raised by the OpenAuction contract.
+type OpenAuctionRevealRequested struct {
+	RequestId *big.Int
+	Bids      *big.Int
+	Raw       *types.Log // Blockchain specific contextual infos
+}
+
+const OpenAuctionRevealRequestedEventName = "RevealRequested"
+
+// ContractEventName returns the user-defined event name.
+func (OpenAuctionRevealRequested) ContractEventName() string {
+	return OpenAuctionRevealRequestedEventName
+}
+
+// UnpackRevealRequestedEvent is the Go binding that unpacks the event data emitted
+// by contract.
+//
+// Solidity: event RevealRequested(uint256 indexed requestId, uint256 bids)
+func (openAuction *OpenAuction) UnpackRevealRequestedEvent(log *types.Log) (*OpenAuctionRevealRequested, error) {
+	event := "RevealRequested"
+	if len(log.Topics) == 0 {
+		return nil, bind.ErrNoEventSignature
+	}
+	if log.Topics[0] != openAuction.abi.Events[event].ID {
+		return nil, bind.ErrEventSignatureMismatch
+	}
+	out := new(OpenAuctionRevealRequested)
+	if len(log.Data) > 0 {
+		if err := openAuction.abi.UnpackIntoInterface(out, event, log.Data); err != nil {
+			return nil, err
+		}
+	}
+	var indexed abi.Arguments
+	for _, arg := range openAuction.abi.Events[event].Inputs {
+		if arg.Indexed {
+			indexed = append(indexed, arg)
+		}
+	}
+	if err := abi.ParseTopics(out, indexed, log.Topics[1:]); err != nil {
+		return nil, err
+	}
+	out.Raw = log
+	return out, nil
+}
+
+// OpenAuctionRoundNotRequested represents a RoundNotRequested event raised by the OpenAuction contract.
+type OpenAuctionRoundNotRequested struct {
+	Reason []byte
+	Raw    *types.Log // Blockchain specific contextual infos
+}
+
+const OpenAuctionRoundNotRequestedEventName = "RoundNotRequested"
+
+// ContractEventName returns the user-defined event name.
+func (OpenAuctionRoundNotRequested) ContractEventName() string {
+	return OpenAuctionRoundNotRequestedEventName
+}
+
+// UnpackRoundNotRequestedEvent is the Go binding that unpacks the event data emitted
+// by contract.
+//
+// Solidity: event RoundNotRequested(bytes reason)
+func (openAuction *OpenAuction) UnpackRoundNotRequestedEvent(log *types.Log) (*OpenAuctionRoundNotRequested, error) {
+	event := "RoundNotRequested"
+	if len(log.Topics) == 0 {
+		return nil, bind.ErrNoEventSignature
+	}
+	if log.Topics[0] != openAuction.abi.Events[event].ID {
+		return nil, bind.ErrEventSignatureMismatch
+	}
+	out := new(OpenAuctionRoundNotRequested)
+	if len(log.Data) > 0 {
+		if err := openAuction.abi.UnpackIntoInterface(out, event, log.Data); err != nil {
+			return nil, err
+		}
+	}
+	var indexed abi.Arguments
+	for _, arg := range openAuction.abi.Events[event].Inputs {
+		if arg.Indexed {
+			indexed = append(indexed, arg)
+		}
+	}
+	if err := abi.ParseTopics(out, indexed, log.Topics[1:]); err != nil {
+		return nil, err
+	}
+	out.Raw = log
+	return out, nil
+}
+
+// UnpackError attempts to decode the provided error data using user-defined
+// error definitions.
+func (openAuction *OpenAuction) UnpackError(raw []byte) (any, error) {
+	if bytes.Equal(raw[:4], openAuction.abi.Errors["AlarmClientNoAlarmContract"].ID.Bytes()[:4]) {
+		return openAuction.UnpackAlarmClientNoAlarmContractError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], openAuction.abi.Errors["AlarmClientOnlyAlarms"].ID.Bytes()[:4]) {
+		return openAuction.UnpackAlarmClientOnlyAlarmsError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], openAuction.abi.Errors["AlreadyDecided"].ID.Bytes()[:4]) {
+		return openAuction.UnpackAlreadyDecidedError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], openAuction.abi.Errors["AuctionAbandoned"].ID.Bytes()[:4]) {
+		return openAuction.UnpackAuctionAbandonedError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], openAuction.abi.Errors["AuctionClosed"].ID.Bytes()[:4]) {
+		return openAuction.UnpackAuctionClosedError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], openAuction.abi.Errors["AuctionStillOpen"].ID.Bytes()[:4]) {
+		return openAuction.UnpackAuctionStillOpenError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], openAuction.abi.Errors["BidInPlay"].ID.Bytes()[:4]) {
+		return openAuction.UnpackBidInPlayError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], openAuction.abi.Errors["BidSizeWrong"].ID.Bytes()[:4]) {
+		return openAuction.UnpackBidSizeWrongError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], openAuction.abi.Errors["DepositTooSmall"].ID.Bytes()[:4]) {
+		return openAuction.UnpackDepositTooSmallError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], openAuction.abi.Errors["GatewayClientOnlyGateway"].ID.Bytes()[:4]) {
+		return openAuction.UnpackGatewayClientOnlyGatewayError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], openAuction.abi.Errors["NotDecided"].ID.Bytes()[:4]) {
+		return openAuction.UnpackNotDecidedError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], openAuction.abi.Errors["NothingDue"].ID.Bytes()[:4]) {
+		return openAuction.UnpackNothingDueError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], openAuction.abi.Errors["PricesInvalid"].ID.Bytes()[:4]) {
+		return openAuction.UnpackPricesInvalidError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], openAuction.abi.Errors["RevealPending"].ID.Bytes()[:4]) {
+		return openAuction.UnpackRevealPendingError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], openAuction.abi.Errors["SafeCastOverflowedUintDowncast"].ID.Bytes()[:4]) {
+		return openAuction.UnpackSafeCastOverflowedUintDowncastError(raw[4:])
+	}
+	if bytes.Equal(raw[:4], openAuction.abi.Errors["TransferFailed"].ID.Bytes()[:4]) {
+		return openAuction.UnpackTransferFailedError(raw[4:])
+	}
+	return nil, errors.New("Unknown error")
+}
+
+// OpenAuctionAlarmClientNoAlarmContract represents a AlarmClientNoAlarmContract error raised by the OpenAuction contract.
+type OpenAuctionAlarmClientNoAlarmContract struct {
+	Alarms common.Address
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error AlarmClientNoAlarmContract(address alarms)
+func OpenAuctionAlarmClientNoAlarmContractErrorID() common.Hash {
+	return common.HexToHash("0x18c5ab213f6071d5f29eceb078398cfe317f63c858fad79f0e0f2a531838d104")
+}
+
+// UnpackAlarmClientNoAlarmContractError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error AlarmClientNoAlarmContract(address alarms)
+func (openAuction *OpenAuction) UnpackAlarmClientNoAlarmContractError(raw []byte) (*OpenAuctionAlarmClientNoAlarmContract, error) {
+	out := new(OpenAuctionAlarmClientNoAlarmContract)
+	if err := openAuction.abi.UnpackIntoInterface(out, "AlarmClientNoAlarmContract", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// OpenAuctionAlarmClientOnlyAlarms represents a AlarmClientOnlyAlarms error raised by the OpenAuction contract.
+type OpenAuctionAlarmClientOnlyAlarms struct {
+	Caller common.Address
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error AlarmClientOnlyAlarms(address caller)
+func OpenAuctionAlarmClientOnlyAlarmsErrorID() common.Hash {
+	return common.HexToHash("0x04de62200f0a0dcd5490ea09c46bdd413400ef95347675b12e158a0157cd1207")
+}
+
+// UnpackAlarmClientOnlyAlarmsError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error AlarmClientOnlyAlarms(address caller)
+func (openAuction *OpenAuction) UnpackAlarmClientOnlyAlarmsError(raw []byte) (*OpenAuctionAlarmClientOnlyAlarms, error) {
+	out := new(OpenAuctionAlarmClientOnlyAlarms)
+	if err := openAuction.abi.UnpackIntoInterface(out, "AlarmClientOnlyAlarms", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// OpenAuctionAlreadyDecided represents a AlreadyDecided error raised by the OpenAuction contract.
+type OpenAuctionAlreadyDecided struct {
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error AlreadyDecided()
+func OpenAuctionAlreadyDecidedErrorID() common.Hash {
+	return common.HexToHash("0x8fc60d5de8a264c7f40e3e1b3c8556bdbf8ce2c7140cc09bbaf745a0b05f1f1d")
+}
+
+// UnpackAlreadyDecidedError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error AlreadyDecided()
+func (openAuction *OpenAuction) UnpackAlreadyDecidedError(raw []byte) (*OpenAuctionAlreadyDecided, error) {
+	out := new(OpenAuctionAlreadyDecided)
+	if err := openAuction.abi.UnpackIntoInterface(out, "AlreadyDecided", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// OpenAuctionAuctionAbandoned represents a AuctionAbandoned error raised by the OpenAuction contract.
+type OpenAuctionAuctionAbandoned struct {
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error AuctionAbandoned()
+func OpenAuctionAuctionAbandonedErrorID() common.Hash {
+	return common.HexToHash("0xd2f096fc9e70fc568ce44f9fd6544a619086eaee3146c09f5eb8182fc61827a6")
+}
+
+// UnpackAuctionAbandonedError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error AuctionAbandoned()
+func (openAuction *OpenAuction) UnpackAuctionAbandonedError(raw []byte) (*OpenAuctionAuctionAbandoned, error) {
+	out := new(OpenAuctionAuctionAbandoned)
+	if err := openAuction.abi.UnpackIntoInterface(out, "AuctionAbandoned", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// OpenAuctionAuctionClosed represents a AuctionClosed error raised by the OpenAuction contract.
+type OpenAuctionAuctionClosed struct {
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error AuctionClosed()
+func OpenAuctionAuctionClosedErrorID() common.Hash {
+	return common.HexToHash("0x36b6b46dc27de0e2e7407f09bfad8e27b837c2ce3153a08fdebf9279d2cd22b7")
+}
+
+// UnpackAuctionClosedError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error AuctionClosed()
+func (openAuction *OpenAuction) UnpackAuctionClosedError(raw []byte) (*OpenAuctionAuctionClosed, error) {
+	out := new(OpenAuctionAuctionClosed)
+	if err := openAuction.abi.UnpackIntoInterface(out, "AuctionClosed", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// OpenAuctionAuctionStillOpen represents a AuctionStillOpen error raised by the OpenAuction contract.
+type OpenAuctionAuctionStillOpen struct {
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error AuctionStillOpen()
+func OpenAuctionAuctionStillOpenErrorID() common.Hash {
+	return common.HexToHash("0x6c5863172f76d9df397dae4a73f5e4b3515b1a79f7bf9b1211db7c1f70125d44")
+}
+
+// UnpackAuctionStillOpenError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error AuctionStillOpen()
+func (openAuction *OpenAuction) UnpackAuctionStillOpenError(raw []byte) (*OpenAuctionAuctionStillOpen, error) {
+	out := new(OpenAuctionAuctionStillOpen)
+	if err := openAuction.abi.UnpackIntoInterface(out, "AuctionStillOpen", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// OpenAuctionBidInPlay represents a BidInPlay error raised by the OpenAuction contract.
+type OpenAuctionBidInPlay struct {
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error BidInPlay()
+func OpenAuctionBidInPlayErrorID() common.Hash {
+	return common.HexToHash("0x2fdccd7b70eed4fc0ec8f47598e7145bf76a2ee2b4c915d81114a4355975bdd3")
+}
+
+// UnpackBidInPlayError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error BidInPlay()
+func (openAuction *OpenAuction) UnpackBidInPlayError(raw []byte) (*OpenAuctionBidInPlay, error) {
+	out := new(OpenAuctionBidInPlay)
+	if err := openAuction.abi.UnpackIntoInterface(out, "BidInPlay", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// OpenAuctionBidSizeWrong represents a BidSizeWrong error raised by the OpenAuction contract.
+type OpenAuctionBidSizeWrong struct {
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error BidSizeWrong()
+func OpenAuctionBidSizeWrongErrorID() common.Hash {
+	return common.HexToHash("0xb42c3587ca1a0b26caa3a26ae52d0e02a098d33ac572382c887be3e4409802fe")
+}
+
+// UnpackBidSizeWrongError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error BidSizeWrong()
+func (openAuction *OpenAuction) UnpackBidSizeWrongError(raw []byte) (*OpenAuctionBidSizeWrong, error) {
+	out := new(OpenAuctionBidSizeWrong)
+	if err := openAuction.abi.UnpackIntoInterface(out, "BidSizeWrong", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// OpenAuctionDepositTooSmall represents a DepositTooSmall error raised by the OpenAuction contract.
+type OpenAuctionDepositTooSmall struct {
+	Deposit *big.Int
+	Minimum *big.Int
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error DepositTooSmall(uint256 deposit, uint256 minimum)
+func OpenAuctionDepositTooSmallErrorID() common.Hash {
+	return common.HexToHash("0x4a77f2fa62296c5cc216025004b03ed11b511d575baed7939c8b78bbe939738d")
+}
+
+// UnpackDepositTooSmallError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error DepositTooSmall(uint256 deposit, uint256 minimum)
+func (openAuction *OpenAuction) UnpackDepositTooSmallError(raw []byte) (*OpenAuctionDepositTooSmall, error) {
+	out := new(OpenAuctionDepositTooSmall)
+	if err := openAuction.abi.UnpackIntoInterface(out, "DepositTooSmall", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// OpenAuctionGatewayClientOnlyGateway represents a GatewayClientOnlyGateway error raised by the OpenAuction contract.
+type OpenAuctionGatewayClientOnlyGateway struct {
+	Caller common.Address
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error GatewayClientOnlyGateway(address caller)
+func OpenAuctionGatewayClientOnlyGatewayErrorID() common.Hash {
+	return common.HexToHash("0x99fab4c8c3ba2e7b1a5306a849e46ac598c97e849b737f93ee7e1cd4a7acc590")
+}
+
+// UnpackGatewayClientOnlyGatewayError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error GatewayClientOnlyGateway(address caller)
+func (openAuction *OpenAuction) UnpackGatewayClientOnlyGatewayError(raw []byte) (*OpenAuctionGatewayClientOnlyGateway, error) {
+	out := new(OpenAuctionGatewayClientOnlyGateway)
+	if err := openAuction.abi.UnpackIntoInterface(out, "GatewayClientOnlyGateway", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// OpenAuctionNotDecided represents a NotDecided error raised by the OpenAuction contract.
+type OpenAuctionNotDecided struct {
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error NotDecided()
+func OpenAuctionNotDecidedErrorID() common.Hash {
+	return common.HexToHash("0x17be5b7bc85784006da64301faaa7e1813a6b818391cb758dc12e1db9010f926")
+}
+
+// UnpackNotDecidedError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error NotDecided()
+func (openAuction *OpenAuction) UnpackNotDecidedError(raw []byte) (*OpenAuctionNotDecided, error) {
+	out := new(OpenAuctionNotDecided)
+	if err := openAuction.abi.UnpackIntoInterface(out, "NotDecided", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// OpenAuctionNothingDue represents a NothingDue error raised by the OpenAuction contract.
+type OpenAuctionNothingDue struct {
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error NothingDue()
+func OpenAuctionNothingDueErrorID() common.Hash {
+	return common.HexToHash("0x86fdb19c22b5459ff505772dc0cccf970e16029c15b56aa5534340b6e2ac90f7")
+}
+
+// UnpackNothingDueError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error NothingDue()
+func (openAuction *OpenAuction) UnpackNothingDueError(raw []byte) (*OpenAuctionNothingDue, error) {
+	out := new(OpenAuctionNothingDue)
+	if err := openAuction.abi.UnpackIntoInterface(out, "NothingDue", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// OpenAuctionPricesInvalid represents a PricesInvalid error raised by the OpenAuction contract.
+type OpenAuctionPricesInvalid struct {
+	ReservePrice   *big.Int
+	MinimumDeposit *big.Int
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error PricesInvalid(uint256 reservePrice, uint256 minimumDeposit)
+func OpenAuctionPricesInvalidErrorID() common.Hash {
+	return common.HexToHash("0x3d8a32a3449077fe3829bd0f5caab4ddb324eed6037dc6be4e2ce099f9d5ab63")
+}
+
+// UnpackPricesInvalidError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error PricesInvalid(uint256 reservePrice, uint256 minimumDeposit)
+func (openAuction *OpenAuction) UnpackPricesInvalidError(raw []byte) (*OpenAuctionPricesInvalid, error) {
+	out := new(OpenAuctionPricesInvalid)
+	if err := openAuction.abi.UnpackIntoInterface(out, "PricesInvalid", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// OpenAuctionRevealPending represents a RevealPending error raised by the OpenAuction contract.
+type OpenAuctionRevealPending struct {
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error RevealPending()
+func OpenAuctionRevealPendingErrorID() common.Hash {
+	return common.HexToHash("0xb99f6e324abe82215b939496bd3767cb8d64e05f8cb2aa1b0680a66e4965fc82")
+}
+
+// UnpackRevealPendingError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error RevealPending()
+func (openAuction *OpenAuction) UnpackRevealPendingError(raw []byte) (*OpenAuctionRevealPending, error) {
+	out := new(OpenAuctionRevealPending)
+	if err := openAuction.abi.UnpackIntoInterface(out, "RevealPending", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// OpenAuctionSafeCastOverflowedUintDowncast represents a SafeCastOverflowedUintDowncast error raised by the OpenAuction contract.
+type OpenAuctionSafeCastOverflowedUintDowncast struct {
+	Bits  uint8
+	Value *big.Int
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error SafeCastOverflowedUintDowncast(uint8 bits, uint256 value)
+func OpenAuctionSafeCastOverflowedUintDowncastErrorID() common.Hash {
+	return common.HexToHash("0x6dfcc6503a32754ce7a89698e18201fc5294fd4aad43edefee786f88423b1a12")
+}
+
+// UnpackSafeCastOverflowedUintDowncastError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error SafeCastOverflowedUintDowncast(uint8 bits, uint256 value)
+func (openAuction *OpenAuction) UnpackSafeCastOverflowedUintDowncastError(raw []byte) (*OpenAuctionSafeCastOverflowedUintDowncast, error) {
+	out := new(OpenAuctionSafeCastOverflowedUintDowncast)
+	if err := openAuction.abi.UnpackIntoInterface(out, "SafeCastOverflowedUintDowncast", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+// OpenAuctionTransferFailed represents a TransferFailed error raised by the OpenAuction contract.
+type OpenAuctionTransferFailed struct {
+}
+
+// ErrorID returns the hash of canonical representation of the error's signature.
+//
+// Solidity: error TransferFailed()
+func OpenAuctionTransferFailedErrorID() common.Hash {
+	return common.HexToHash("0x90b8ec1877afffd816d05d9b13947f3ff18ec5851c38bad15ec2b710f92391b1")
+}
+
+// UnpackTransferFailedError is the Go binding used to decode the provided
+// error data into the corresponding Go error struct.
+//
+// Solidity: error TransferFailed()
+func (openAuction *OpenAuction) UnpackTransferFailedError(raw []byte) (*OpenAuctionTransferFailed, error) {
+	out := new(OpenAuctionTransferFailed)
+	if err := openAuction.abi.UnpackIntoInterface(out, "TransferFailed", raw); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 // PrivateMessageMetaData contains all meta data concerning the PrivateMessage contract.
 var PrivateMessageMetaData = bind.MetaData{
 	ABI: "[{\"inputs\":[{\"internalType\":\"contractIGateway\",\"name\":\"gateway_\",\"type\":\"address\"}],\"stateMutability\":\"nonpayable\",\"type\":\"constructor\"},{\"inputs\":[{\"internalType\":\"address\",\"name\":\"caller\",\"type\":\"address\"}],\"name\":\"GatewayClientOnlyGateway\",\"type\":\"error\"},{\"anonymous\":false,\"inputs\":[{\"indexed\":true,\"internalType\":\"bytes32\",\"name\":\"handle\",\"type\":\"bytes32\"},{\"indexed\":true,\"internalType\":\"address\",\"name\":\"author\",\"type\":\"address\"},{\"indexed\":true,\"internalType\":\"address\",\"name\":\"reader\",\"type\":\"address\"}],\"name\":\"MessageSent\",\"type\":\"event\"},{\"inputs\":[],\"name\":\"gateway\",\"outputs\":[{\"internalType\":\"contractIGateway\",\"name\":\"\",\"type\":\"address\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"name\",\"outputs\":[{\"internalType\":\"string\",\"name\":\"\",\"type\":\"string\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[{\"internalType\":\"address\",\"name\":\"reader\",\"type\":\"address\"},{\"internalType\":\"bytes32\",\"name\":\"salt\",\"type\":\"bytes32\"},{\"internalType\":\"bytes32\",\"name\":\"keyId\",\"type\":\"bytes32\"},{\"internalType\":\"bytes\",\"name\":\"ciphertext\",\"type\":\"bytes\"}],\"name\":\"send\",\"outputs\":[{\"internalType\":\"bytes32\",\"name\":\"handle\",\"type\":\"bytes32\"}],\"stateMutability\":\"nonpayable\",\"type\":\"function\"},{\"inputs\":[{\"internalType\":\"address\",\"name\":\"reader\",\"type\":\"address\"},{\"internalType\":\"bytes32\",\"name\":\"salt\",\"type\":\"bytes32\"}],\"name\":\"takeBack\",\"outputs\":[],\"stateMutability\":\"nonpayable\",\"type\":\"function\"}]",
@@ -5890,7 +9087,7 @@ func (privateMessage *PrivateMessage) UnpackGatewayClientOnlyGatewayError(raw []
 var SealedBidAuctionMetaData = bind.MetaData{
 	ABI: "[{\"inputs\":[{\"internalType\":\"contractIGateway\",\"name\":\"gateway_\",\"type\":\"address\"},{\"internalType\":\"address\",\"name\":\"seller_\",\"type\":\"address\"},{\"internalType\":\"bytes32\",\"name\":\"keyId_\",\"type\":\"bytes32\"},{\"internalType\":\"uint64\",\"name\":\"closesAt_\",\"type\":\"uint64\"},{\"internalType\":\"uint96\",\"name\":\"reservePrice_\",\"type\":\"uint96\"},{\"internalType\":\"uint96\",\"name\":\"minimumDeposit_\",\"type\":\"uint96\"}],\"stateMutability\":\"nonpayable\",\"type\":\"constructor\"},{\"inputs\":[],\"name\":\"AlreadyDecided\",\"type\":\"error\"},{\"inputs\":[],\"name\":\"AuctionAbandoned\",\"type\":\"error\"},{\"inputs\":[],\"name\":\"AuctionClosed\",\"type\":\"error\"},{\"inputs\":[],\"name\":\"AuctionStillOpen\",\"type\":\"error\"},{\"inputs\":[],\"name\":\"BidInPlay\",\"type\":\"error\"},{\"inputs\":[],\"name\":\"BidSizeWrong\",\"type\":\"error\"},{\"inputs\":[{\"internalType\":\"uint256\",\"name\":\"deposit\",\"type\":\"uint256\"},{\"internalType\":\"uint256\",\"name\":\"minimum\",\"type\":\"uint256\"}],\"name\":\"DepositTooSmall\",\"type\":\"error\"},{\"inputs\":[{\"internalType\":\"address\",\"name\":\"caller\",\"type\":\"address\"}],\"name\":\"GatewayClientOnlyGateway\",\"type\":\"error\"},{\"inputs\":[],\"name\":\"NotDecided\",\"type\":\"error\"},{\"inputs\":[],\"name\":\"NothingDue\",\"type\":\"error\"},{\"inputs\":[{\"internalType\":\"uint256\",\"name\":\"reservePrice\",\"type\":\"uint256\"},{\"internalType\":\"uint256\",\"name\":\"minimumDeposit\",\"type\":\"uint256\"}],\"name\":\"PricesInvalid\",\"type\":\"error\"},{\"inputs\":[],\"name\":\"RevealPending\",\"type\":\"error\"},{\"inputs\":[{\"internalType\":\"uint8\",\"name\":\"bits\",\"type\":\"uint8\"},{\"internalType\":\"uint256\",\"name\":\"value\",\"type\":\"uint256\"}],\"name\":\"SafeCastOverflowedUintDowncast\",\"type\":\"error\"},{\"inputs\":[],\"name\":\"TransferFailed\",\"type\":\"error\"},{\"anonymous\":false,\"inputs\":[{\"indexed\":true,\"internalType\":\"address\",\"name\":\"winner\",\"type\":\"address\"},{\"indexed\":false,\"internalType\":\"uint256\",\"name\":\"price\",\"type\":\"uint256\"}],\"name\":\"AuctionDecided\",\"type\":\"event\"},{\"anonymous\":false,\"inputs\":[{\"indexed\":true,\"internalType\":\"address\",\"name\":\"winner\",\"type\":\"address\"},{\"indexed\":false,\"internalType\":\"uint256\",\"name\":\"price\",\"type\":\"uint256\"}],\"name\":\"AuctionSettled\",\"type\":\"event\"},{\"anonymous\":false,\"inputs\":[{\"indexed\":true,\"internalType\":\"uint256\",\"name\":\"bid\",\"type\":\"uint256\"},{\"indexed\":true,\"internalType\":\"address\",\"name\":\"bidder\",\"type\":\"address\"},{\"indexed\":true,\"internalType\":\"bytes32\",\"name\":\"handle\",\"type\":\"bytes32\"},{\"indexed\":false,\"internalType\":\"uint256\",\"name\":\"deposit\",\"type\":\"uint256\"}],\"name\":\"BidPlaced\",\"type\":\"event\"},{\"anonymous\":false,\"inputs\":[{\"indexed\":true,\"internalType\":\"uint256\",\"name\":\"bid\",\"type\":\"uint256\"},{\"indexed\":false,\"internalType\":\"enumStatus\",\"name\":\"status\",\"type\":\"uint8\"}],\"name\":\"BidVoid\",\"type\":\"event\"},{\"anonymous\":false,\"inputs\":[{\"indexed\":true,\"internalType\":\"uint256\",\"name\":\"requestId\",\"type\":\"uint256\"},{\"indexed\":false,\"internalType\":\"uint256\",\"name\":\"bids\",\"type\":\"uint256\"}],\"name\":\"RevealRequested\",\"type\":\"event\"},{\"inputs\":[{\"internalType\":\"bytes32\",\"name\":\"salt\",\"type\":\"bytes32\"},{\"internalType\":\"bytes\",\"name\":\"ciphertext\",\"type\":\"bytes\"}],\"name\":\"bid\",\"outputs\":[{\"internalType\":\"uint256\",\"name\":\"number\",\"type\":\"uint256\"}],\"stateMutability\":\"payable\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"bidCount\",\"outputs\":[{\"internalType\":\"uint256\",\"name\":\"\",\"type\":\"uint256\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[{\"internalType\":\"uint256\",\"name\":\"\",\"type\":\"uint256\"}],\"name\":\"bids\",\"outputs\":[{\"internalType\":\"address\",\"name\":\"bidder\",\"type\":\"address\"},{\"internalType\":\"uint96\",\"name\":\"deposit\",\"type\":\"uint96\"},{\"internalType\":\"bytes32\",\"name\":\"handle\",\"type\":\"bytes32\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[{\"internalType\":\"uint256\",\"name\":\"\",\"type\":\"uint256\"},{\"internalType\":\"bytes32[]\",\"name\":\"\",\"type\":\"bytes32[]\"},{\"internalType\":\"enumStatus[]\",\"name\":\"statuses\",\"type\":\"uint8[]\"},{\"internalType\":\"bytes[]\",\"name\":\"plaintexts\",\"type\":\"bytes[]\"}],\"name\":\"bidsOpened\",\"outputs\":[],\"stateMutability\":\"nonpayable\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"closesAt\",\"outputs\":[{\"internalType\":\"uint64\",\"name\":\"\",\"type\":\"uint64\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"gateway\",\"outputs\":[{\"internalType\":\"contractIGateway\",\"name\":\"\",\"type\":\"address\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"isDecided\",\"outputs\":[{\"internalType\":\"bool\",\"name\":\"\",\"type\":\"bool\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"keyId\",\"outputs\":[{\"internalType\":\"bytes32\",\"name\":\"\",\"type\":\"bytes32\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"minimumDeposit\",\"outputs\":[{\"internalType\":\"uint96\",\"name\":\"\",\"type\":\"uint96\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"price\",\"outputs\":[{\"internalType\":\"uint96\",\"name\":\"\",\"type\":\"uint96\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"requestId\",\"outputs\":[{\"internalType\":\"uint256\",\"name\":\"\",\"type\":\"uint256\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"reservePrice\",\"outputs\":[{\"internalType\":\"uint96\",\"name\":\"\",\"type\":\"uint96\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"reveal\",\"outputs\":[],\"stateMutability\":\"payable\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"seller\",\"outputs\":[{\"internalType\":\"address\",\"name\":\"\",\"type\":\"address\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"settle\",\"outputs\":[],\"stateMutability\":\"nonpayable\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"settled\",\"outputs\":[{\"internalType\":\"bool\",\"name\":\"\",\"type\":\"bool\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[],\"name\":\"winner\",\"outputs\":[{\"internalType\":\"address\",\"name\":\"\",\"type\":\"address\"}],\"stateMutability\":\"view\",\"type\":\"function\"},{\"inputs\":[{\"internalType\":\"uint256\",\"name\":\"number\",\"type\":\"uint256\"}],\"name\":\"withdraw\",\"outputs\":[],\"stateMutability\":\"nonpayable\",\"type\":\"function\"}]",
 	ID:  "SealedBidAuction",
-	Bin: "0x6101403461019857601f61207038819003918201601f19168301916001600160401b0383118484101761019c5780849260c0946040528339810103126101985780516001600160a01b03811681036101985760208201516001600160a01b038116810361019857604083015160608401516001600160401b03811681036101985761009860a0610091608088016101b0565b96016101b0565b6080949094526001600160601b03851680158015610186575b610162575060e05260c05260a0526101205261010052604051611eab90816101c5823960805181818161053d015281816108c601528181610b66015281816111030152611722015260a05181818161167b0152611790015260c05181818161021001526110a7015260e05181818161026701528181610f4501528181610fdc015281816118ef0152611a8301526101005181818161017d0152610dd4015261012051818181610e6901526110120152f35b633d8a32a360e01b5f9081526004919091526001600160601b038516602452604490fd5b506001600160601b03851681116100b1565b5f80fd5b634e487b7160e01b5f52604160045260245ffd5b51906001600160601b03821682036101985756fe6080806040526004361015610012575f80fd5b5f3560e01c9081626d6cae146117b45750806308551a5314611746578063116191b6146116d857806311da60b4146115925780632e1a7d4d1461143857806338263e8214610f6957806339a3a99a14610f075780634423c5f114610e8d578063636bfbab14610e275780637aaefa3814610abc5780638e59974314610a7a5780638f77583914610a37578063a035b1fe146109ee578063a475b5dd14610233578063af7c2a36146101db578063b40a5627146101a1578063db2e1eed1461013b5763dfbf53ae146100e1575f80fd5b34610137575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc360112610137576020610119611964565b73ffffffffffffffffffffffffffffffffffffffff60405191168152f35b5f80fd5b34610137575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126101375760206040516bffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000168152f35b34610137575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126101375760205f54604051908152f35b34610137575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126101375760206040517f00000000000000000000000000000000000000000000000000000000000000008152f35b5f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126101375767ffffffffffffffff7f00000000000000000000000000000000000000000000000000000000000000001642106109c657610295611a74565b61099e576003548061087d57506102aa6118e4565b610855576002545f6002558061080f575b505b60106002541080610801575b1561043a5760015480156104285760015f527fb10e2d527612073b26eecdfd717e6a320cf44b4afac2b0732d9fcbe2b7fa0cf654907fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff810161039d575061032e611c89565b600254680100000000000000008110156103705780600161035292016002556118b2565b63ffffffff80839493549260031b9316831b921b19161790556102bd565b7f4e487b71000000000000000000000000000000000000000000000000000000005f52604160045260245ffd5b60015f8181527fb10e2d527612073b26eecdfd717e6a320cf44b4afac2b0732d9fcbe2b7fa0cf58301547fb10e2d527612073b26eecdfd717e6a320cf44b4afac2b0732d9fcbe2b7fa0cf6819055610423939091907fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff9061041c611c89565b0183611d18565b61032e565b634e487b715f5260316020526024601cfd5b60025461045f6104498261194c565b916104576040519384611871565b80835261194c565b7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe06020830191013682375f5b82518110156105015760016104b463ffffffff6104a7846118b2565b90549060031b1c166117ec565b5001549083518110156104d45760019160208260051b860101520161048b565b7f4e487b71000000000000000000000000000000000000000000000000000000005f52603260045260245ffd5b50610e10905f606060405161051581611855565b828152826020820152826040820152015273ffffffffffffffffffffffffffffffffffffffff7f00000000000000000000000000000000000000000000000000000000000000001691604051907f4d8b3165000000000000000000000000000000000000000000000000000000008252602082600481875afa801561073d575f906107c0575b67ffffffffffffffff809350811682106107b8575b501667ffffffffffffffff42160167ffffffffffffffff811161078b57604051926105da84611855565b6002845260208401620493e0815267ffffffffffffffff60408601931683526060850192338452604051957f41ba06cc00000000000000000000000000000000000000000000000000000000875260c4870160c06004890152885180915260e4880196905f5b818110610775575050507f7aaefa38000000000000000000000000000000000000000000000000000000006024880152519460038610156107485773ffffffffffffffffffffffffffffffffffffffff879567ffffffffffffffff87959463ffffffff879660209b60448901525116606487015251166084850152511660a4830152039134905af190811561073d575f9161070b575b506003557f636f7c8c708e048e354abf12cce3c8388becccbc306c3aca98b59406c7e0a9d360206003549251604051908152a2005b90506020813d602011610735575b8161072660209383611871565b810103126101375751826106d6565b3d9150610719565b6040513d5f823e3d90fd5b7f4e487b71000000000000000000000000000000000000000000000000000000005f52602160045260245ffd5b8251895260209889019890920191600101610640565b7f4e487b71000000000000000000000000000000000000000000000000000000005f52601160045260245ffd5b9050856105b0565b506020823d6020116107f9575b816107da60209383611871565b81010312610137576107f467ffffffffffffffff92611937565b61059b565b3d91506107cd565b5061080a611b95565b6102c9565b60070160031c60025f525f5b81811061082857506102bb565b5f7f405787fa12a823e0f2b7631cc41b3ba8828b3321ca811111fa75cd3aa3bb5ace82015560010161081b565b7f8fc60d5d000000000000000000000000000000000000000000000000000000005f5260045ffd5b604051907fad35efd4000000000000000000000000000000000000000000000000000000008252600482015260a08160248173ffffffffffffffffffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000165afa90811561073d575f9161092f575b5060058110156107485760041461043a577fb99f6e32000000000000000000000000000000000000000000000000000000005f5260045ffd5b905060a0813d60a011610996575b8161094a60a09383611871565b81010312610137578051906005821015610137576020810151600481101561013757506040810151906005821015610137576080915061098c60608201611937565b50015150816108f6565b3d915061093d565b7fd2f096fc000000000000000000000000000000000000000000000000000000005f5260045ffd5b7f6c586317000000000000000000000000000000000000000000000000000000005f5260045ffd5b34610137575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126101375760206bffffffffffffffffffffffff60045416604051908152f35b34610137575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc36011261013757602060ff60045460801c166040519015158152f35b34610137575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc360112610137576020610ab26118e4565b6040519015158152f35b346101375760807ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126101375760243567ffffffffffffffff811161013757610b0b903690600401611824565b505060443567ffffffffffffffff811161013757610b2d903690600401611824565b9060643567ffffffffffffffff811161013757610b4e903690600401611824565b9073ffffffffffffffffffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000163303610dfb57610b94611a74565b61099e575f600355600454916bffffffffffffffffffffffff83169463ffffffff8460601c16945f927fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe185360301935b838110610c93576bffffffffffffffffffffffff89166fffffffff00000000000000000000000060608a901b167fffffffffffffffffffffffffffffffff000000000000000000000000000000008916178117600455610c426118e4565b610c4857005b7fb0c74813aa0d8b6004b57c1187b294906044c3399d8002327a737f100d33f532602073ffffffffffffffffffffffffffffffffffffffff610c88611964565b1692604051908152a2005b63ffffffff610ca1826118b2565b90549060031b1c1690610cb58186866118d4565b35600481101561013757838210156104d4578160051b8801358781121561013757880180359067ffffffffffffffff821161013757602001813603811361013757610cff92611c1d565b90158015610dc4575b8015610dae575b15610d5f5750610d208186866118d4565b35916004831015610137577f2c531f35bbe9ece37c18f13b5a24d638b7a54d8041610eb312af46a307eb58566020600194604051908152a25b01610be4565b90916bffffffffffffffffffffffff8b168211610d81575b5050600190610d59565b919950975060010163ffffffff811161078b576bffffffffffffffffffffffff600191981698908a610d77565b50610db8836117ec565b505460a01c8111610d0f565b506bffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000168110610d08565b7f99fab4c8000000000000000000000000000000000000000000000000000000005f523360045260245ffd5b34610137575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126101375760206040516bffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000168152f35b346101375760207ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc360112610137576004355f5481101561013757610ed36060916117ec565b50600181549101546040519173ffffffffffffffffffffffffffffffffffffffff8116835260a01c60208301526040820152f35b34610137575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc36011261013757602060405167ffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000168152f35b60407ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126101375760243567ffffffffffffffff811161013757366023820112156101375780600401359067ffffffffffffffff82116101375736602483830101116101375767ffffffffffffffff7f000000000000000000000000000000000000000000000000000000000000000016421015611410576bffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000168034106113e1575060a882036113b957602460a46020927fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe0601f8660405197889687957f6e62937f000000000000000000000000000000000000000000000000000000008752336004880152600435828801527f000000000000000000000000000000000000000000000000000000000000000060448801526080606488015282608488015201868601375f858286010152011681010301815f73ffffffffffffffffffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000165af190811561073d575f91611387575b505f546bffffffffffffffffffffffff3411611356576040516060810181811067ffffffffffffffff8211176103705760405233815260208101906bffffffffffffffffffffffff34168252604081018481526801000000000000000084101561037057600184015f556111a6846117ec565b93909361132a577fffffffffffffffffffffffff000000000000000000000000000000000000000073ffffffffffffffffffffffffffffffffffffffff60019451169182828754161786555160a01b161783555191015561120681611b3d565b916001546801000000000000000081101561037057600181016001556001548110156104d45760015f527fb10e2d527612073b26eecdfd717e6a320cf44b4afac2b0732d9fcbe2b7fa0cf68101849055805b611295575b60208383604051348152827f6cc92317b00587d2a64ece5b73e3f5ab0b0cb1b8b6383f84e74ccc4e794293a1853393a4604051908152f35b7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff810160011c9060015f5284827fb10e2d527612073b26eecdfd717e6a320cf44b4afac2b0732d9fcbe2b7fa0cf60154106113245760015f527fb10e2d527612073b26eecdfd717e6a320cf44b4afac2b0732d9fcbe2b7fa0cf682810180549290910180549091555580611258565b5061125d565b7f4e487b71000000000000000000000000000000000000000000000000000000005f525f60045260245ffd5b7f6dfcc650000000000000000000000000000000000000000000000000000000005f5260606004523460245260445ffd5b90506020813d6020116113b1575b816113a260209383611871565b81010312610137575181611133565b3d9150611395565b7fb42c3587000000000000000000000000000000000000000000000000000000005f5260045ffd5b7f4a77f2fa000000000000000000000000000000000000000000000000000000005f523460045260245260445ffd5b7f36b6b46d000000000000000000000000000000000000000000000000000000005f5260045ffd5b346101375760207ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc36011261013757600435611473816117ec565b508054918260a01c90600181019081811161078b576004549163ffffffff8360601c1614906114a06118e4565b1561152c575080611523575b611506575b50905b81156114de5773ffffffffffffffffffffffffffffffffffffffff6114dc93168091556119e2565b005b7f86fdb19c000000000000000000000000000000000000000000000000000000005f5260045ffd5b6bffffffffffffffffffffffff16810390811161078b57836114b1565b508115156114ac565b9150611539939293611a74565b159182611570575b5050156114b4577f2fdccd7b000000000000000000000000000000000000000000000000000000005f5260045ffd5b9091508115611582575b508480611541565b61158c9150611ad0565b8461157a565b34610137575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc360112610137576115c86118e4565b156116b05760045460ff8160801c16801561169f575b6114de57807001000000000000000000000000000000007fffffffffffffffffffffffffffffff00ffffffffffffffffffffffffffffffff6114dc9316176004556bffffffffffffffffffffffff611634611964565b9116907f15bff754355d68fa38fb3ca8459829a807947cbf186c0f47d283d8dbbfcad568602073ffffffffffffffffffffffffffffffffffffffff604051938585521692a27f00000000000000000000000000000000000000000000000000000000000000006119e2565b5063ffffffff8160601c16156115de565b7f17be5b7b000000000000000000000000000000000000000000000000000000005f5260045ffd5b34610137575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc36011261013757602060405173ffffffffffffffffffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000168152f35b34610137575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc36011261013757602060405173ffffffffffffffffffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000168152f35b34610137575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc360112610137576020906003548152f35b5f548110156104d4575f80805260019190911b7f290decd9548b62a8d60345a988386fc84ba6bc95484008f6362f93160ef3e5630191565b9181601f840112156101375782359167ffffffffffffffff8311610137576020808501948460051b01011161013757565b6080810190811067ffffffffffffffff82111761037057604052565b90601f7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe0910116810190811067ffffffffffffffff82111761037057604052565b906002548210156104d45760025f52601c60205f208360031c019260021b1690565b91908110156104d45760051b0190565b67ffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000164210158061192d575b806119205790565b50611929611b95565b1590565b5060035415611918565b519067ffffffffffffffff8216820361013757565b67ffffffffffffffff81116103705760051b60200190565b63ffffffff60045460601c16801515806119d4575b156119cf577fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff0163ffffffff811161078b576119c973ffffffffffffffffffffffffffffffffffffffff916117ec565b50541690565b505f90565b506119dd6118e4565b611979565b5f80809381935af13d15611a6f573d67ffffffffffffffff81116103705760405190611a3660207fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe0601f8401160183611871565b81525f60203d92013e5b15611a4757565b7f90b8ec18000000000000000000000000000000000000000000000000000000005f5260045ffd5b611a40565b62278d0067ffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000160167ffffffffffffffff811161078b5767ffffffffffffffff16421180611ac75790565b506119296118e4565b611ad9816117ec565b505460a01c6bffffffffffffffffffffffff6004541610156119cf57600354611b1957611b14611b07611beb565b90549060031b1c91611b3d565b101590565b600254156104d45760025f52611b14611b3b63ffffffff60205f205416611b3d565b915b611b46816117ec565b505460a01c6bffffffffffffffffffffffff036bffffffffffffffffffffffff811161078b5760a01b7fffffffffffffffffffffffff0000000000000000000000000000000000000000161790565b600154151580611ba25790565b50611bab611beb565b90549060031b1c60a01c6bffffffffffffffffffffffff036bffffffffffffffffffffffff811161078b576bffffffffffffffffffffffff600454161090565b600154156104d45760015f9081527fb10e2d527612073b26eecdfd717e6a320cf44b4afac2b0732d9fcbe2b7fa0cf691565b600481101561074857600114801590611c7e575b611c7657359060208110611c46575b50600191565b7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff9060200360031b1b165f611c40565b50505f905f90565b506020821415611c31565b6001548015611ceb577fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff016001548110156104d45760015f8181527fb10e2d527612073b26eecdfd717e6a320cf44b4afac2b0732d9fcbe2b7fa0cf683015555565b7f4e487b71000000000000000000000000000000000000000000000000000000005f52603160045260245ffd5b939291907f7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff821015611e6c578160011b946001860195600281018381105f14611e03576002600183611d6d865f5260205f2090565b01015492611d7e855f5260205f2090565b01015490611d8d87848a611e73565b8015611df2575b611da4575b505050505050505050565b611de498611db9611dc493611ddf958b611e73565b829015159118021890565b5f838152602090208082018054919096018054909655909455565b611d18565b5f8080808080808080611d99565b50611dfe87838a611e73565b611d94565b508287949710611e17575b50505050505050565b846001611e3492611e2b855f5260205f2090565b01015487611e73565b611e3f575b80611e0e565b5f818152602090208084018054919097018054909755909555611e6194611d18565b5f8080808080611e39565b5050505050565b600114611ea7577f4e487b71000000000000000000000000000000000000000000000000000000005f52605160045260245ffd5b109056",
+	Bin: "0x6101403461019857601f61207038819003918201601f19168301916001600160401b0383118484101761019c5780849260c0946040528339810103126101985780516001600160a01b03811681036101985760208201516001600160a01b038116810361019857604083015160608401516001600160401b03811681036101985761009860a0610091608088016101b0565b96016101b0565b6080949094526001600160601b03851680158015610186575b610162575060e05260c05260a0526101205261010052604051611eab90816101c58239608051818181610541015281816108c801528181610b68015281816111050152611722015260a05181818161167b0152611790015260c05181818161021001526110a9015260e05181818161026701528181610f4701528181610fde015281816118ef0152611a8301526101005181818161017d0152610dd6015261012051818181610e6b01526110140152f35b633d8a32a360e01b5f9081526004919091526001600160601b038516602452604490fd5b506001600160601b03851681116100b1565b5f80fd5b634e487b7160e01b5f52604160045260245ffd5b51906001600160601b03821682036101985756fe6080806040526004361015610012575f80fd5b5f3560e01c9081626d6cae146117b45750806308551a5314611746578063116191b6146116d857806311da60b4146115925780632e1a7d4d1461143a57806338263e8214610f6b57806339a3a99a14610f095780634423c5f114610e8f578063636bfbab14610e295780637aaefa3814610abe5780638e59974314610a7c5780638f77583914610a39578063a035b1fe146109f0578063a475b5dd14610233578063af7c2a36146101db578063b40a5627146101a1578063db2e1eed1461013b5763dfbf53ae146100e1575f80fd5b34610137575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc360112610137576020610119611964565b73ffffffffffffffffffffffffffffffffffffffff60405191168152f35b5f80fd5b34610137575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126101375760206040516bffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000168152f35b34610137575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126101375760205f54604051908152f35b34610137575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126101375760206040517f00000000000000000000000000000000000000000000000000000000000000008152f35b5f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126101375767ffffffffffffffff7f00000000000000000000000000000000000000000000000000000000000000001642106109c857610295611a74565b6109a0576003548061087f57506102aa6118e4565b610857576002545f60025580610811575b505b60106002541080610803575b1561043a5760015480156104285760015f527fb10e2d527612073b26eecdfd717e6a320cf44b4afac2b0732d9fcbe2b7fa0cf654907fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff810161039d575061032e611c89565b600254680100000000000000008110156103705780600161035292016002556118b2565b63ffffffff80839493549260031b9316831b921b19161790556102bd565b7f4e487b71000000000000000000000000000000000000000000000000000000005f52604160045260245ffd5b60015f8181527fb10e2d527612073b26eecdfd717e6a320cf44b4afac2b0732d9fcbe2b7fa0cf58301547fb10e2d527612073b26eecdfd717e6a320cf44b4afac2b0732d9fcbe2b7fa0cf6819055610423939091907fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff9061041c611c89565b0183611d18565b61032e565b634e487b715f5260316020526024601cfd5b60025461045f6104498261194c565b916104576040519384611871565b80835261194c565b7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe06020830191013682375f5b82518110156105015760016104b463ffffffff6104a7846118b2565b90549060031b1c166117ec565b5001549083518110156104d45760019160208260051b860101520161048b565b7f4e487b71000000000000000000000000000000000000000000000000000000005f52603260045260245ffd5b50620493e090610e105f606060405161051981611855565b828152826020820152826040820152015273ffffffffffffffffffffffffffffffffffffffff7f00000000000000000000000000000000000000000000000000000000000000001690604051907f4d8b3165000000000000000000000000000000000000000000000000000000008252602082600481865afa801561073f575f906107c2575b67ffffffffffffffff809350811682106107ba575b501667ffffffffffffffff4216019067ffffffffffffffff821161078d57604051936105df85611855565b600285526020850190815267ffffffffffffffff60408601931683526060850192338452604051957f41ba06cc00000000000000000000000000000000000000000000000000000000875260c4870160c06004890152885180915260e4880196905f5b818110610777575050507f7aaefa380000000000000000000000000000000000000000000000000000000060248801525194600386101561074a5773ffffffffffffffffffffffffffffffffffffffff879567ffffffffffffffff87959463ffffffff879660209b60448901525116606487015251166084850152511660a4830152039134905af190811561073f575f9161070d575b506003557f636f7c8c708e048e354abf12cce3c8388becccbc306c3aca98b59406c7e0a9d360206003549251604051908152a2005b90506020813d602011610737575b8161072860209383611871565b810103126101375751826106d8565b3d915061071b565b6040513d5f823e3d90fd5b7f4e487b71000000000000000000000000000000000000000000000000000000005f52602160045260245ffd5b8251895260209889019890920191600101610642565b7f4e487b71000000000000000000000000000000000000000000000000000000005f52601160045260245ffd5b9050866105b4565b506020823d6020116107fb575b816107dc60209383611871565b81010312610137576107f667ffffffffffffffff92611937565b61059f565b3d91506107cf565b5061080c611b95565b6102c9565b60070160031c60025f525f5b81811061082a57506102bb565b5f7f405787fa12a823e0f2b7631cc41b3ba8828b3321ca811111fa75cd3aa3bb5ace82015560010161081d565b7f8fc60d5d000000000000000000000000000000000000000000000000000000005f5260045ffd5b604051907fad35efd4000000000000000000000000000000000000000000000000000000008252600482015260a08160248173ffffffffffffffffffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000165afa90811561073f575f91610931575b50600581101561074a5760041461043a577fb99f6e32000000000000000000000000000000000000000000000000000000005f5260045ffd5b905060a0813d60a011610998575b8161094c60a09383611871565b81010312610137578051906005821015610137576020810151600481101561013757506040810151906005821015610137576080915061098e60608201611937565b50015150816108f8565b3d915061093f565b7fd2f096fc000000000000000000000000000000000000000000000000000000005f5260045ffd5b7f6c586317000000000000000000000000000000000000000000000000000000005f5260045ffd5b34610137575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126101375760206bffffffffffffffffffffffff60045416604051908152f35b34610137575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc36011261013757602060ff60045460801c166040519015158152f35b34610137575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc360112610137576020610ab46118e4565b6040519015158152f35b346101375760807ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126101375760243567ffffffffffffffff811161013757610b0d903690600401611824565b505060443567ffffffffffffffff811161013757610b2f903690600401611824565b9060643567ffffffffffffffff811161013757610b50903690600401611824565b9073ffffffffffffffffffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000163303610dfd57610b96611a74565b6109a0575f600355600454916bffffffffffffffffffffffff83169463ffffffff8460601c16945f927fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe185360301935b838110610c95576bffffffffffffffffffffffff89166fffffffff00000000000000000000000060608a901b167fffffffffffffffffffffffffffffffff000000000000000000000000000000008916178117600455610c446118e4565b15610c93577fb0c74813aa0d8b6004b57c1187b294906044c3399d8002327a737f100d33f532602073ffffffffffffffffffffffffffffffffffffffff610c89611964565b1692604051908152a25b005b63ffffffff610ca3826118b2565b90549060031b1c1690610cb78186866118d4565b35600481101561013757838210156104d4578160051b8801358781121561013757880180359067ffffffffffffffff821161013757602001813603811361013757610d0192611c1d565b90158015610dc6575b8015610db0575b15610d615750610d228186866118d4565b35916004831015610137577f2c531f35bbe9ece37c18f13b5a24d638b7a54d8041610eb312af46a307eb58566020600194604051908152a25b01610be6565b90916bffffffffffffffffffffffff8b168211610d83575b5050600190610d5b565b919950975060010163ffffffff811161078d576bffffffffffffffffffffffff600191981698908a610d79565b50610dba836117ec565b505460a01c8111610d11565b506bffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000168110610d0a565b7f99fab4c8000000000000000000000000000000000000000000000000000000005f523360045260245ffd5b34610137575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126101375760206040516bffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000168152f35b346101375760207ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc360112610137576004355f5481101561013757610ed56060916117ec565b50600181549101546040519173ffffffffffffffffffffffffffffffffffffffff8116835260a01c60208301526040820152f35b34610137575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc36011261013757602060405167ffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000168152f35b60407ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc3601126101375760243567ffffffffffffffff811161013757366023820112156101375780600401359067ffffffffffffffff82116101375736602483830101116101375767ffffffffffffffff7f000000000000000000000000000000000000000000000000000000000000000016421015611412576bffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000168034106113e3575060a882036113bb57602460a46020927fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe0601f8660405197889687957f6e62937f000000000000000000000000000000000000000000000000000000008752336004880152600435828801527f000000000000000000000000000000000000000000000000000000000000000060448801526080606488015282608488015201868601375f858286010152011681010301815f73ffffffffffffffffffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000165af190811561073f575f91611389575b505f546bffffffffffffffffffffffff3411611358576040516060810181811067ffffffffffffffff8211176103705760405233815260208101906bffffffffffffffffffffffff34168252604081018481526801000000000000000084101561037057600184015f556111a8846117ec565b93909361132c577fffffffffffffffffffffffff000000000000000000000000000000000000000073ffffffffffffffffffffffffffffffffffffffff60019451169182828754161786555160a01b161783555191015561120881611b3d565b916001546801000000000000000081101561037057600181016001556001548110156104d45760015f527fb10e2d527612073b26eecdfd717e6a320cf44b4afac2b0732d9fcbe2b7fa0cf68101849055805b611297575b60208383604051348152827f6cc92317b00587d2a64ece5b73e3f5ab0b0cb1b8b6383f84e74ccc4e794293a1853393a4604051908152f35b7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff810160011c9060015f5284827fb10e2d527612073b26eecdfd717e6a320cf44b4afac2b0732d9fcbe2b7fa0cf60154106113265760015f527fb10e2d527612073b26eecdfd717e6a320cf44b4afac2b0732d9fcbe2b7fa0cf68281018054929091018054909155558061125a565b5061125f565b7f4e487b71000000000000000000000000000000000000000000000000000000005f525f60045260245ffd5b7f6dfcc650000000000000000000000000000000000000000000000000000000005f5260606004523460245260445ffd5b90506020813d6020116113b3575b816113a460209383611871565b81010312610137575181611135565b3d9150611397565b7fb42c3587000000000000000000000000000000000000000000000000000000005f5260045ffd5b7f4a77f2fa000000000000000000000000000000000000000000000000000000005f523460045260245260445ffd5b7f36b6b46d000000000000000000000000000000000000000000000000000000005f5260045ffd5b346101375760207ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc36011261013757600435611475816117ec565b508054918260a01c90600181019081811161078d576004549163ffffffff8360601c1614906114a26118e4565b1561152c575080611523575b611506575b50905b81156114de5773ffffffffffffffffffffffffffffffffffffffff610c9393168091556119e2565b7f86fdb19c000000000000000000000000000000000000000000000000000000005f5260045ffd5b6bffffffffffffffffffffffff16810390811161078d57836114b3565b508115156114ae565b9150611539939293611a74565b159182611570575b5050156114b6577f2fdccd7b000000000000000000000000000000000000000000000000000000005f5260045ffd5b9091508115611582575b508480611541565b61158c9150611ad0565b8461157a565b34610137575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc360112610137576115c86118e4565b156116b05760045460ff8160801c16801561169f575b6114de57807001000000000000000000000000000000007fffffffffffffffffffffffffffffff00ffffffffffffffffffffffffffffffff610c939316176004556bffffffffffffffffffffffff611634611964565b9116907f15bff754355d68fa38fb3ca8459829a807947cbf186c0f47d283d8dbbfcad568602073ffffffffffffffffffffffffffffffffffffffff604051938585521692a27f00000000000000000000000000000000000000000000000000000000000000006119e2565b5063ffffffff8160601c16156115de565b7f17be5b7b000000000000000000000000000000000000000000000000000000005f5260045ffd5b34610137575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc36011261013757602060405173ffffffffffffffffffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000168152f35b34610137575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc36011261013757602060405173ffffffffffffffffffffffffffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000168152f35b34610137575f7ffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffc360112610137576020906003548152f35b5f548110156104d4575f80805260019190911b7f290decd9548b62a8d60345a988386fc84ba6bc95484008f6362f93160ef3e5630191565b9181601f840112156101375782359167ffffffffffffffff8311610137576020808501948460051b01011161013757565b6080810190811067ffffffffffffffff82111761037057604052565b90601f7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe0910116810190811067ffffffffffffffff82111761037057604052565b906002548210156104d45760025f52601c60205f208360031c019260021b1690565b91908110156104d45760051b0190565b67ffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000164210158061192d575b806119205790565b50611929611b95565b1590565b5060035415611918565b519067ffffffffffffffff8216820361013757565b67ffffffffffffffff81116103705760051b60200190565b63ffffffff60045460601c16801515806119d4575b156119cf577fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff0163ffffffff811161078d576119c973ffffffffffffffffffffffffffffffffffffffff916117ec565b50541690565b505f90565b506119dd6118e4565b611979565b5f80809381935af13d15611a6f573d67ffffffffffffffff81116103705760405190611a3660207fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe0601f8401160183611871565b81525f60203d92013e5b15611a4757565b7f90b8ec18000000000000000000000000000000000000000000000000000000005f5260045ffd5b611a40565b62278d0067ffffffffffffffff7f0000000000000000000000000000000000000000000000000000000000000000160167ffffffffffffffff811161078d5767ffffffffffffffff16421180611ac75790565b506119296118e4565b611ad9816117ec565b505460a01c6bffffffffffffffffffffffff6004541610156119cf57600354611b1957611b14611b07611beb565b90549060031b1c91611b3d565b101590565b600254156104d45760025f52611b14611b3b63ffffffff60205f205416611b3d565b915b611b46816117ec565b505460a01c6bffffffffffffffffffffffff036bffffffffffffffffffffffff811161078d5760a01b7fffffffffffffffffffffffff0000000000000000000000000000000000000000161790565b600154151580611ba25790565b50611bab611beb565b90549060031b1c60a01c6bffffffffffffffffffffffff036bffffffffffffffffffffffff811161078d576bffffffffffffffffffffffff600454161090565b600154156104d45760015f9081527fb10e2d527612073b26eecdfd717e6a320cf44b4afac2b0732d9fcbe2b7fa0cf691565b600481101561074a57600114801590611c7e575b611c7657359060208110611c46575b50600191565b7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff9060200360031b1b165f611c40565b50505f905f90565b506020821415611c31565b6001548015611ceb577fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff016001548110156104d45760015f8181527fb10e2d527612073b26eecdfd717e6a320cf44b4afac2b0732d9fcbe2b7fa0cf683015555565b7f4e487b71000000000000000000000000000000000000000000000000000000005f52603160045260245ffd5b939291907f7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff821015611e6c578160011b946001860195600281018381105f14611e03576002600183611d6d865f5260205f2090565b01015492611d7e855f5260205f2090565b01015490611d8d87848a611e73565b8015611df2575b611da4575b505050505050505050565b611de498611db9611dc493611ddf958b611e73565b829015159118021890565b5f838152602090208082018054919096018054909655909455565b611d18565b5f8080808080808080611d99565b50611dfe87838a611e73565b611d94565b508287949710611e17575b50505050505050565b846001611e3492611e2b855f5260205f2090565b01015487611e73565b611e3f575b80611e0e565b5f818152602090208084018054919097018054909755909555611e6194611d18565b5f8080808080611e39565b5050505050565b600114611ea7577f4e487b71000000000000000000000000000000000000000000000000000000005f52605160045260245ffd5b109056",
 }
 
 // SealedBidAuction is an auto generated Go binding around an Ethereum contract.
@@ -6020,14 +9217,6 @@ func (sealedBidAuction *SealedBidAuction) PackBids(arg0 *big.Int) []byte {
 // Solidity: function bids(uint256 ) view returns(address bidder, uint96 deposit, bytes32 handle)
 func (sealedBidAuction *SealedBidAuction) TryPackBids(arg0 *big.Int) ([]byte, error) {
 	return sealedBidAuction.abi.Pack("bids", arg0)
-}
-
-// BidsOutput serves as a container for the return parameters of contract
-// method Bids.
-type BidsOutput struct {
-	Bidder  common.Address
-	Deposit *big.Int
-	Handle  [32]byte
 }
 
 // UnpackBids is the Go binding that unpacks the parameters returned

@@ -6,10 +6,11 @@ const fs = require('fs');
 const path = require('path');
 
 const CONTRACTS = [
+  'AlarmContract', 'OpenAuction',
   'GatewayContract', 'KMSRegistry', 'KeyLog', 'MemberNotes', 'PrivateMessage', 'SealedBidAuction', 'SecretBallot', 'SecretNote',
   'TallyContract',
 ];
-const CALLED = ['GatewayContract', 'KMSRegistry', 'TallyContract', 'GatewayClient', 'TallyClient'];
+const CALLED = ['GatewayContract', 'KMSRegistry', 'TallyContract', 'GatewayClient', 'TallyClient', 'AlarmContract', 'AlarmClient'];
 
 // forge and solc order the ABI differently; the files have its entries and their keys sorted.
 const entryName = ({ type, name = '' }) => `${type} ${name}`;

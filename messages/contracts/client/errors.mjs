@@ -3,6 +3,30 @@ export const gatewayErrors = [
  {
   "inputs": [
    {
+    "internalType": "address",
+    "name": "alarms",
+    "type": "address"
+   }
+  ],
+  "name": "AlarmClientNoAlarmContract",
+  "notice": "There is no alarm contract at this address. The gateway's operators add one with `gateway chain deploy --alarm-for`.",
+  "type": "error"
+ },
+ {
+  "inputs": [
+   {
+    "internalType": "address",
+    "name": "caller",
+    "type": "address"
+   }
+  ],
+  "name": "AlarmClientOnlyAlarms",
+  "notice": "An alarm came from another account than the alarm contract.",
+  "type": "error"
+ },
+ {
+  "inputs": [
+   {
     "internalType": "bytes32",
     "name": "handle",
     "type": "bytes32"
@@ -21,6 +45,110 @@ export const gatewayErrors = [
   "inputs": [],
   "name": "GatewayAddressMissing",
   "notice": "An address is zero, or has no contract where one is needed.",
+  "type": "error"
+ },
+ {
+  "inputs": [
+   {
+    "internalType": "bytes32",
+    "name": "alarm",
+    "type": "bytes32"
+   }
+  ],
+  "name": "GatewayAlarmCallbackFailed",
+  "notice": "The app reverted again.",
+  "type": "error"
+ },
+ {
+  "inputs": [
+   {
+    "internalType": "uint256",
+    "name": "length",
+    "type": "uint256"
+   }
+  ],
+  "name": "GatewayAlarmDataTooLong",
+  "notice": "The data of an alarm has at most 256 bytes. Keep more in the app, under the alarm's id.",
+  "type": "error"
+ },
+ {
+  "inputs": [
+   {
+    "internalType": "bytes32",
+    "name": "alarm",
+    "type": "bytes32"
+   },
+   {
+    "internalType": "enum AlarmState",
+    "name": "state",
+    "type": "uint8"
+   }
+  ],
+  "name": "GatewayAlarmNotPending",
+  "notice": "The alarm has rung or ended, or does not exist.",
+  "type": "error"
+ },
+ {
+  "inputs": [
+   {
+    "internalType": "bytes32",
+    "name": "alarm",
+    "type": "bytes32"
+   },
+   {
+    "internalType": "address",
+    "name": "app",
+    "type": "address"
+   }
+  ],
+  "name": "GatewayAlarmOfAnotherApp",
+  "notice": "Only the app that booked an alarm may cancel it.",
+  "type": "error"
+ },
+ {
+  "inputs": [
+   {
+    "internalType": "uint256",
+    "name": "dueAt",
+    "type": "uint256"
+   },
+   {
+    "internalType": "uint256",
+    "name": "earliest",
+    "type": "uint256"
+   },
+   {
+    "internalType": "uint256",
+    "name": "latest",
+    "type": "uint256"
+   }
+  ],
+  "name": "GatewayAlarmTimeInvalid",
+  "notice": "The time of an alarm is in unix seconds, after that of the block and at most 90 days ahead.",
+  "type": "error"
+ },
+ {
+  "inputs": [
+   {
+    "internalType": "uint256",
+    "name": "possibleAt",
+    "type": "uint256"
+   }
+  ],
+  "name": "GatewayAlarmTooEarly",
+  "notice": "This is possible from the given time on.",
+  "type": "error"
+ },
+ {
+  "inputs": [
+   {
+    "internalType": "uint256",
+    "name": "possibleBefore",
+    "type": "uint256"
+   }
+  ],
+  "name": "GatewayAlarmTooLate",
+  "notice": "This was possible before the given time.",
   "type": "error"
  },
  {

@@ -7,11 +7,13 @@ import {Test} from "./Test.sol";
 /// @notice The committed artefacts, which Go deploys, are the code that is tested here.
 contract ArtifactsTest is Test {
     function test_theCommittedBytecodeIsWhatForgeCompiles() public view {
-        string[9] memory names = [
+        string[11] memory names = [
+            "AlarmContract",
             "GatewayContract",
             "KMSRegistry",
             "KeyLog",
             "MemberNotes",
+            "OpenAuction",
             "PrivateMessage",
             "SealedBidAuction",
             "SecretBallot",

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 
 const read = (name) => readFileSync(new URL(`../${name}`, import.meta.url), 'utf8');
 const sources = ['client/index.d.mts', 'client/react.d.mts', 'docs/errors.md',
-  ...['GatewayClient', 'TallyClient', 'MockGateway', 'ForgeGateway', 'IGateway', 'IACL', 'Messages'].map((name) => `src/${name}.sol`),
+  ...['GatewayClient', 'TallyClient', 'AlarmClient', 'MockGateway', 'ForgeGateway', 'IGateway', 'IACL', 'Messages'].map((name) => `src/${name}.sol`),
 ].map(read).join('\n');
 
 test('the skill names functions that exist', () => {

@@ -45,7 +45,6 @@ contract SealedBidAuction is GatewayClient {
     uint256 private constant ROUND = 16;
     /// @dev 136 bytes of overhead and a 32-byte amount: equal lengths reveal nothing.
     uint256 private constant CIPHERTEXT_BYTES = 168;
-    uint32 private constant CALLBACK_GAS = 300_000;
     uint64 private constant LIFETIME = 1 hours;
     /// @dev Time after which an undecided auction is given up: the key may be lost.
     uint64 private constant GIVE_UP_AFTER = 30 days;
@@ -141,7 +140,7 @@ contract SealedBidAuction is GatewayClient {
         for (uint256 i; i < handles.length; ++i) {
             handles[i] = bids[_round[i]].handle;
         }
-        Options memory options = _options(Proof.QUORUM, CALLBACK_GAS, LIFETIME, msg.sender);
+        Options memory options = _options(Proof.QUORUM, _callbackGas(), LIFETIME, msg.sender);
         requestId = _request(handles, this.bidsOpened.selector, options, msg.value);
         emit RevealRequested(requestId, handles.length);
     }
@@ -166,6 +165,7 @@ contract SealedBidAuction is GatewayClient {
         }
         (price, _best) = (highest, best);
         if (isDecided()) emit AuctionDecided(winner(), highest);
+        else _onUndecided();
     }
 
     /// @notice Whether the auction has closed and no sealed bid can beat the best one.
@@ -207,7 +207,7 @@ contract SealedBidAuction is GatewayClient {
         _send(entry.bidder, amount);
     }
 
-    function _send(address to, uint256 amount) private {
+    function _send(address to, uint256 amount) internal {
         (bool ok,) = to.call{value: amount}("");
         if (!ok) revert TransferFailed();
     }
@@ -215,6 +215,14 @@ contract SealedBidAuction is GatewayClient {
     /*//////////////////////////////////////////////////////////////
                                 INTERNALS
     //////////////////////////////////////////////////////////////*/
+
+    /// @dev Called when a round was opened and another is needed.
+    function _onUndecided() internal virtual {}
+
+    /// @dev Gas for `bidsOpened` of the round that was just taken.
+    function _callbackGas() internal view virtual returns (uint32) {
+        return 300_000;
+    }
 
     /// @dev Takes the sealed bids with the largest deposits, as far as they can beat the best bid.
     function _takeRound() private {
@@ -225,7 +233,7 @@ contract SealedBidAuction is GatewayClient {
     }
 
     /// @dev Whether a bid that no round has taken may exceed the best one. An equal bid would lose.
-    function _canBeBeaten() private view returns (bool) {
+    function _canBeBeaten() internal view returns (bool) {
         return _sealed.length() != 0 && type(uint96).max - (_sealed.peek() >> 160) > price;
     }
 
@@ -241,7 +249,7 @@ contract SealedBidAuction is GatewayClient {
         return uint256(type(uint96).max - bids[number].deposit) << 160 | number;
     }
 
-    function _isAbandoned() private view returns (bool) {
+    function _isAbandoned() internal view returns (bool) {
         return block.timestamp > closesAt + GIVE_UP_AFTER && !isDecided();
     }
 }
