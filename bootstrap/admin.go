@@ -3,6 +3,7 @@ package bootstrap
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -14,6 +15,7 @@ import (
 	"kmsgateway/bootstrap/console"
 	"kmsgateway/bootstrap/console/live"
 	"kmsgateway/bootstrap/keys"
+	"kmsgateway/bootstrap/progress"
 	"kmsgateway/bootstrap/telemetry"
 	"kmsgateway/cluster/ledger"
 	"kmsgateway/cluster/pki"
@@ -193,15 +195,40 @@ func (o nodeOperator) Keys(context.Context) (admin.Keys, error) {
 // Request implements admin.Process.
 func (o nodeOperator) Request(ctx context.Context, id string) (admin.Timeline, error) {
 	found, err := o.gather(ctx, id)
+	if waiting, is := o.waiting(id); is && errors.Is(err, admin.ErrNotFound) {
+		return waiting, nil
+	}
 	failed := slices.ContainsFunc(found.Events, func(e admin.Event) bool {
 		return e.Stage == string(messages.FactCallbackFailed)
 	})
 	if request, parseErr := messages.ParseRequestID(found.Request); failed && parseErr == nil {
-		if now, unread := o.node.public.Of(ctx, request.Number); unread == nil {
-			found.Callback = now.Callback
-		}
+		found.Callback = o.callbackOf(ctx, request)
 	}
 	return found, err
+}
+
+// waiting looks up a request by its whole digest in the ledger. One that is not due has no history.
+func (o nodeOperator) waiting(digest string) (found admin.Timeline, is bool) {
+	id := messages.RequestID{Chain: messages.ChainID(o.node.cfg.Chain.ID)}
+	if id.Digest.UnmarshalText([]byte(strings.ToLower(digest))) != nil {
+		return found, false
+	}
+	row, open, _, _ := o.node.core.ledger.Row(id)
+	found.Request, found.State, found.Asked = id.String(), admin.StateOpen, []string{o.node.cfg.Node.Name}
+	found.Stage = "due at " + time.Unix(int64(row.DueAt), 0).UTC().Format(time.RFC3339)
+	return found, open
+}
+
+// callbackOf says how a failed callback would end now; nothing if that cannot be read.
+func (o nodeOperator) callbackOf(ctx context.Context, request messages.RequestID) admin.Callback {
+	if request.Number > 0 {
+		now, _ := o.node.public.Of(ctx, request.Number) // zero after an error
+		return now.Callback
+	}
+	if failure, err := o.node.chain.AlarmFailure(ctx, request.Digest); err == nil && failure != nil {
+		return progress.Callback(failure)
+	}
+	return admin.Callback{}
 }
 
 // gather returns what the cluster's nodes remember of a request.

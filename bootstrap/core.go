@@ -52,6 +52,8 @@ type CoreConfig struct {
 	MaxPrice uint64 // of a unit of gas, in wei; 0 for the submitter's default
 	Fetch    ciphertexts.Fetch
 	Receipt  kms.Receipt
+	// Optional has the contracts beside the gateway, for the health of the ledger; it may be nil.
+	Optional []config.OptionalContract
 	// Tally reads a tally at a final block; nil if this node serves none.
 	Tally func(context.Context, messages.Requested) (messages.StoredTally, error)
 	// KeepReceipt is as in request.Config; it may be nil.
@@ -153,7 +155,7 @@ func (c *Core) Ledger() *ledger.Ledger { return c.ledger }
 
 // Health returns the health of every component.
 func (c *Core) Health() []messages.Health {
-	components := []messages.Health{c.withTallies(c.ledger.Health()), c.store.Health(),
+	components := []messages.Health{c.withOldVoters(c.ledger.Health()), c.store.Health(),
 		c.host.Health(), c.monitor.Health(c.cfg.Clock()), c.requests.Health(), c.aggregator.Health(),
 		c.timeKeys.Health()}
 	if c.users != nil {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"sync"
@@ -70,18 +71,18 @@ func (c *Core) withVoters(health messages.Health) messages.Health {
 	return health
 }
 
-// withTallies adds to the health of the ledger which voters are too old for the tallies that this
-// node is configured to serve. A leader waits at the block of the first tally until they are
+// withOldVoters adds to the health of the ledger which voters are too old for a kind of request that
+// this node is configured to serve. A leader waits at the block of the first one until they are
 // upgraded.
-func (c *Core) withTallies(health messages.Health) messages.Health {
-	if c.cfg.Tally == nil {
-		return health
-	}
-	old := votersBefore(messages.TallyVersion, c.ledger.Servers(), c.ledger.Members())
-	if len(old) > 0 {
-		health.Grade = max(health.Grade, messages.Degraded)
-		health.Detail = "chain.tally is set too early: the first tally will hold up all requests until " +
-			strings.Join(old, ", ") + " can read it: upgrade now; " + health.Detail
+func (c *Core) withOldVoters(health messages.Health) messages.Health {
+	for _, contract := range c.cfg.Optional {
+		old := votersBefore(contract.Kind.FirstVersion(), c.ledger.Servers(), c.ledger.Members())
+		if contract.Address != "" && len(old) > 0 {
+			health.Grade = max(health.Grade, messages.Degraded)
+			health.Detail = fmt.Sprintf("%s is set too early: the first %s will hold up all requests "+
+				"until %s can read it: upgrade now; %s", contract.Key, contract.Request,
+				strings.Join(old, ", "), health.Detail)
+		}
 	}
 	return health
 }
@@ -166,7 +167,7 @@ const topicProgram = "program"
 // program describes the program of this node.
 func (n *Node) program() admin.Program {
 	own := program.Describe(messages.RoleNode, n.admin.version)
-	own.Name, own.Tally = n.cfg.Node.Name, n.cfg.Chain.Tally
+	own.Name, own.Tally, own.Alarm = n.cfg.Node.Name, n.cfg.Chain.Tally, n.cfg.Chain.Alarm
 	own.EntriesUsed = n.core.ledger.EntriesUsed()
 	own.Proven = n.Leader() != "" && n.core.monitor.Summary(n.core.cfg.Clock()).Grade != messages.Down
 	own.Upkeep = upkeep(n.cfg.Node.Data, n.identity, n.chain, n.core.cfg.Clock())

@@ -13,12 +13,12 @@ import (
 func TestVotersThatAreTooOldAreNamed(t *testing.T) {
 	var table messages.MemberTable
 	var servers []ledger.Server
-	for name, format := range map[string]uint8{"new": messages.TallyVersion, "old": 5, "replica": 5} {
+	for name, format := range map[string]uint8{"new": messages.KindSum.FirstVersion(), "old": 5, "replica": 5} {
 		table.Members = append(table.Members, messages.Member{MemberUp: messages.MemberUp{Name: name,
 			Format: format}})
 		servers = append(servers, ledger.Server{Name: name, Voter: name != "replica"})
 	}
-	if old := strings.Join(votersBefore(messages.TallyVersion, servers, table), " "); old != "old" {
+	if old := strings.Join(votersBefore(messages.KindSum.FirstVersion(), servers, table), " "); old != "old" {
 		t.Errorf("%q are too old", old)
 	}
 }

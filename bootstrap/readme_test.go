@@ -18,7 +18,7 @@ var pages = []string{"README.md", "messages/contracts/README.md", operating, "si
 
 // tutorial has the pages for authors of dApps: each continues the one before, in the same project.
 var tutorial = []string{"messages/contracts/README.md", "messages/contracts/docs/recipes.md",
-	"messages/contracts/docs/votes.md", "messages/contracts/docs/letters.md"}
+	"messages/contracts/docs/alarms.md", "messages/contracts/docs/votes.md", "messages/contracts/docs/letters.md"}
 
 const (
 	operating   = "bootstrap/OPERATING.md" // has the operator's tutorial

@@ -58,11 +58,13 @@ type RequestKind uint8
 const (
 	KindDecryption RequestKind = iota // of ciphertexts, for everybody
 	KindSum                           // of the ballots of a tally
+	KindAlarm                         // nothing: the app is called at a time
 )
 
-// Requested is an event that begins a request: DecryptionRequested of the gateway contract, or
-// TallyCreated of the tally contract. A tally has the hash of the tally key as Key, no handles, and
-// from Options.Deadline on it can end without a total.
+// Requested is an event that begins a request: DecryptionRequested of the gateway contract,
+// TallyCreated of the tally contract, or AlarmBooked of the alarm contract. The last two have no
+// handles, and can end without a result from Options.Deadline on. A tally has the hash of the tally
+// key as Key, an alarm has none.
 type Requested struct {
 	Kind         RequestKind
 	Request      RequestID // without a number if its contract has no consecutive ones
@@ -119,10 +121,10 @@ func (o Outcome) String() string {
 	}
 }
 
-// Ended is the contract's event that a request or a tally has ended.
+// Ended is the contract's event that a request of any kind has ended.
 type Ended struct {
 	Request RequestID
-	Outcome Outcome // of a tally: fulfilled by a total, or expired
+	Outcome Outcome // without a number: fulfilled, or expired, which includes cancelled
 	Called  bool    // the app's callback succeeded
 	Log     LogRef
 	Reason  Status // StatusOpened, or the status of the first handle that did not open; 0 if unknown

@@ -14,9 +14,7 @@ const (
 	// EntryVersion is the highest version of encoded entries, whose first byte is the version. It
 	// increases when wire.Batch changes. A reader that finds a higher version must stop and apply
 	// nothing, because it would skip unknown fields. It reads all lower versions.
-	EntryVersion = 7
-	// TallyVersion is the first version with tallies.
-	TallyVersion = 6
+	EntryVersion = 8
 	// MaxEntry is the maximum size in bytes of an encoded entry. The fullest block fits.
 	MaxEntry = 8 << 20
 	// MaxEntries is the maximum number of entries that are committed together.
@@ -85,9 +83,11 @@ func JoinEntries(encoded [][]byte) []byte {
 func FirstVersion(entry Entry) uint8 {
 	switch e := entry.(type) {
 	case Admit:
-		if slices.ContainsFunc(e.Events, isUnnumbered) {
-			return TallyVersion
+		first := uint8(1)
+		for _, event := range e.Events {
+			first = max(first, event.firstVersion())
 		}
+		return first
 	case AnnounceParty, RemoveParty:
 		return 5
 	case Send:
@@ -98,10 +98,22 @@ func FirstVersion(entry Entry) uint8 {
 	return 1
 }
 
-// isUnnumbered reports whether an event begins or ends a request without a number, such as a tally.
-func isUnnumbered(event Event) bool {
-	return event.Requested != nil && event.Requested.Request.Number == 0 ||
-		event.Ended != nil && event.Ended.Request.Number == 0
+// FirstVersion returns the lowest version of entries that has requests of this kind.
+func (k RequestKind) FirstVersion() uint8 {
+	return [...]uint8{KindDecryption: 1, KindSum: 6, KindAlarm: 8}[k]
+}
+
+// firstVersion returns the lowest version that can express an event. An end does not name its kind;
+// those without a number came with sums.
+func (e Event) firstVersion() uint8 {
+	switch {
+	case e.Requested != nil:
+		return e.Requested.Kind.FirstVersion()
+	case e.Ended != nil && e.Ended.Request.Number == 0:
+		return KindSum.FirstVersion()
+	default:
+		return 1
+	}
 }
 
 // versionOf returns the lowest version that has all fields that an entry uses. It is above

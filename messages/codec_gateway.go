@@ -16,6 +16,9 @@ func RequestedToWire(r Requested) *wire.Requested {
 			RefundTo: r.Options.RefundTo[:]},
 		Fee: bytes.TrimLeft(r.Fee[:], "\x00"), BlockTime: r.BlockTime,
 		Place: logRefToWire(r.Log), DueAt: r.DueAt}
+	if r.Kind > KindSum { // older programs refuse the field
+		w.Kind = uint32(r.Kind)
+	}
 	for _, height := range r.RegisteredAt {
 		w.RegisteredAt = append(w.RegisteredAt, uint64(height))
 	}
@@ -46,8 +49,14 @@ func requested(p *decoder, w *wire.Requested) (r Requested) {
 	r.Request = p.requestID(w.GetRequest())
 	p.fixed("app", r.App[:], w.GetApp())
 	p.fixed("key", r.Key[:], w.GetKey())
-	if r.DueAt = w.GetDueAt(); r.DueAt > 0 { // only tallies have it: the next kind needs its own field
+	r.DueAt = w.GetDueAt()
+	if w.GetKind() != 0 {
+		r.Kind = RequestKind(p.number("kind", uint64(w.GetKind()), uint64(KindSum+1), uint64(KindAlarm)))
+		p.number("due_at", r.DueAt, 1, 1<<64-1)
+	} else if r.DueAt > 0 {
 		r.Kind = KindSum
+	}
+	if r.DueAt > 0 {
 		p.number("request.number", r.Request.Number, 0, 0)
 		p.number("handles", uint64(len(w.GetHandles())), 0, 0)
 	} else {
@@ -222,12 +231,12 @@ func settleToWire(s Settle) *wire.Settle {
 	return w
 }
 
-// settle requires one outcome for each handle of the request, in order. A request without handles
-// has a total, or expires.
+// settle requires one outcome for each handle of the request, in order. A sum has a total, or
+// expires.
 func settle(p *decoder, w *wire.Settle) Settle {
 	s := Settle{
 		Requested: requested(p.in("requested", w.GetRequested() != nil), w.GetRequested())}
-	if len(s.Requested.Handles) == 0 {
+	if s.Requested.Kind == KindSum {
 		if s.Expires = w.GetTotal() == nil; !s.Expires {
 			s.Total = total(p.in("total", true), w.GetTotal())
 		}

@@ -210,6 +210,7 @@ func drawTallyCreated(t *rapid.T) messages.Requested {
 func drawEvent(t *rapid.T) messages.Event {
 	if rapid.IntRange(0, 4).Draw(t, "tally") == 0 {
 		r := drawTallyCreated(t)
+		r.Kind = rapid.SampledFrom([]messages.RequestKind{messages.KindSum, messages.KindAlarm}).Draw(t, "kind")
 		return messages.Event{Requested: &r}
 	}
 	if rapid.Bool().Draw(t, "ended") {
@@ -251,9 +252,13 @@ func drawSettle(t *rapid.T) messages.Settle {
 	return s
 }
 
-// drawSettleTotal draws the settlement of a tally, with its total or without one.
+// drawSettleTotal draws the settlement of a tally, with its total or without one, or of an alarm.
 func drawSettleTotal(t *rapid.T) messages.Settle {
 	s := messages.Settle{Requested: drawTallyCreated(t)}
+	if rapid.Bool().Draw(t, "alarm") {
+		s.Requested.Kind = messages.KindAlarm
+		return s
+	}
 	if s.Expires = rapid.Bool().Draw(t, "expires"); !s.Expires {
 		s.Total = messages.Total{Value: rapid.Uint64Max(1<<40-1).Draw(t, "total"),
 			Proof: make([]byte, messages.TotalShareSize*rapid.IntRange(1, 100).Draw(t, "shares"))}

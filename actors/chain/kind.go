@@ -9,6 +9,8 @@ type terms struct {
 	alone bool
 	// byDeadline means that its contract takes results until the deadline, and then lets it expire.
 	byDeadline bool
+	// punctual means that it needs nothing but its time, and is sent when the newest block has it.
+	punctual bool
 	// charged is the gas that the contract charges for, besides that of callback and outcomes.
 	charged uint64
 	// underpriced says what happens to a settlement whose fee is too low.
@@ -24,4 +26,5 @@ func termsOf(settle messages.Settle) terms { return kinds[settle.Requested.Kind]
 var kinds = map[messages.RequestKind]terms{
 	messages.KindDecryption: decryption,
 	messages.KindSum:        sum,
+	messages.KindAlarm:      alarm,
 }

@@ -66,6 +66,7 @@ type Price struct {
 // ChainState is the latest state of the sender's account and of some requests.
 type ChainState struct {
 	Height        messages.Height // of the latest block
+	Time          uint64          // of that block, seconds
 	ExpiredBefore uint64          // earlier deadlines have passed, with the grace period; seconds
 	BlockGas      uint64          // gas limit of a block
 	GasPrice      Price           // usual tip; Cap is the tip plus the current base fee
@@ -117,7 +118,7 @@ type TxSender interface {
 	Sender() messages.Address
 	// ReadState reads all state that a transaction for these requests depends on, in one round trip.
 	ReadState(ctx context.Context, requests []messages.Requested) (ChainState, error)
-	// Status reads how each request or tally had ended after block at.
+	// Status reads how each request had ended after block at.
 	Status(ctx context.Context, requests []messages.Requested, at messages.BlockRef) (
 		[]messages.Outcome, error)
 	// Simulate executes settlements without a transaction and returns the gas they need. If they would
@@ -197,6 +198,8 @@ type journal interface {
 	Row(id messages.RequestID) (row messages.Requested, open, sent, known bool)
 	// Rows returns the open rows in id order, and whether each is in an open transaction.
 	Rows() iter.Seq2[messages.Requested, bool]
+	// Waiting returns the open rows that are not due yet, but will be at a block time.
+	Waiting(until uint64) []messages.Requested
 	// Journal returns the latest transaction of every open nonce, ascending by sender and nonce.
 	Journal() []messages.JournaledTx
 }

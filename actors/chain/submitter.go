@@ -109,7 +109,7 @@ func (s *Submitter) Health() messages.Health {
 
 // submitterActor is the mailbox of a Submitter.
 //
-// Handles: Settle, PostEntries, Sent, Closed, Unwound, its timers and the results of its two
+// Handles: Settle, PostEntries, Sent, Closed, Unwound, its timers and the results of its
 // workers.
 // Sends: nothing. It proposes Send, Bump, Supersede and Close to the ledger and broadcasts
 // transactions.
@@ -131,12 +131,14 @@ type submitterActor struct {
 	underpriced map[messages.RequestID]messages.Settle
 	callbacks   failedCallbacks // to be tried again
 	entries     entryQueue      // for the key log
+	due         dueWatch
 }
 
 // Messages of the timers.
 type (
 	retry          struct{}
 	checkJournal   struct{}
+	checkDue       struct{}
 	findCallbacks  struct{}
 	retryCallbacks struct{}
 	retryEntries   struct{}
@@ -152,6 +154,7 @@ func (a *submitterActor) Receive(ctx actor.Context) {
 		a.callbacks.pause = a.submitter.config.Rebroadcast
 		a.checkJournal()
 		a.findCallbacks()
+		a.checkDue()
 	case messages.Settle:
 		a.onSettle(msg)
 	case actors.PostEntries:
@@ -184,6 +187,12 @@ func (a *submitterActor) Receive(ctx actor.Context) {
 		a.sendNext()
 	case checkJournal:
 		a.checkJournal()
+	case checkDue:
+		a.checkDue()
+	case dueChecked:
+		a.onDueChecked(msg)
+	case blockAsked:
+		a.onBlockAsked(msg)
 	case findCallbacks:
 		a.findCallbacks()
 	case retryCallbacks:

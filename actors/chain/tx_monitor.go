@@ -192,6 +192,9 @@ func (m *txMonitor) findMined(ctx context.Context, tx messages.JournaledTx) (boo
 
 // wasted says what a mined transaction did not achieve.
 func (c SubmitterConfig) wasted(tx messages.JournaledTx) string {
+	if c.isEmpty(tx) && len(tx.Requests) == 0 {
+		return "was an empty transfer"
+	}
 	if c.isCallback(tx) {
 		return "repeated a callback, which failed again"
 	}
@@ -203,7 +206,13 @@ func (c SubmitterConfig) wasted(tx messages.JournaledTx) string {
 
 // isCallback reports whether a journaled transaction calls a failed callback again.
 func (c SubmitterConfig) isCallback(tx messages.JournaledTx) bool {
-	return len(tx.Requests) == 0 && len(c.entriesOf(tx)) == 0
+	return len(tx.Requests) == 0 && len(c.entriesOf(tx)) == 0 && !c.isEmpty(tx)
+}
+
+// isEmpty reports whether a journaled transaction is an empty transfer.
+func (c SubmitterConfig) isEmpty(tx messages.JournaledTx) bool {
+	offer, err := c.TxSender.Read(tx.Tx)
+	return err == nil && offer.Empty
 }
 
 // hashesOf returns the hashes of all transactions of a nonce, latest first.

@@ -48,20 +48,28 @@ func (g gateway) callbackFailure(
 		return nil, err
 	}
 	from, to := common.Address(g.gateway), common.Address(settle.Requested.App)
+	return tryCallback(ctx, e, callMessage{From: &from, To: &to, Data: data},
+		settle.Requested.Options.CallbackGasLimit)
+}
+
+// tryCallback simulates a contract's call of an app, with much gas and with its limit.
+func tryCallback(ctx context.Context, e *server, message callMessage, limit uint32) (
+	*CallbackFailure, error) {
 	call := func(gas uint64) error {
-		_, err := endpoint.CallMayFail[hexutil.Bytes](ctx, e, "eth_call",
-			callMessage{From: &from, To: &to, Data: data, Gas: hexutil.Uint64(gas)}, "latest")
+		message.Gas = hexutil.Uint64(gas)
+		_, err := endpoint.CallMayFail[hexutil.Bytes](ctx, e, "eth_call", message, "latest")
 		return err
 	}
-	failure := &CallbackFailure{GasLimit: settle.Requested.Options.CallbackGasLimit}
-	if err = call(muchGas); endpoint.IsServerError(err) {
+	failure := &CallbackFailure{GasLimit: limit}
+	err := call(muchGas)
+	if endpoint.IsServerError(err) {
 		failure.Reverts, failure.Revert = true, revertOf(err)
 		return failure, nil
 	}
 	if err != nil {
 		return nil, err
 	}
-	if err = call(intrinsicGas(data) + uint64(failure.GasLimit)); endpoint.IsServerError(err) {
+	if err = call(intrinsicGas(message.Data) + uint64(limit)); endpoint.IsServerError(err) {
 		failure.NeedsGas = true
 		return failure, nil
 	}

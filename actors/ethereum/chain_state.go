@@ -63,6 +63,7 @@ func quorumState(quorum int, states []chain.ChainState) chain.ChainState {
 		Height: messages.Height(number(func(s chain.ChainState) uint64 {
 			return uint64(s.Height)
 		})),
+		Time:          number(func(s chain.ChainState) uint64 { return s.Time }),
 		ExpiredBefore: number(func(s chain.ChainState) uint64 { return s.ExpiredBefore }),
 		BlockGas:      number(func(s chain.ChainState) uint64 { return s.BlockGas }),
 		GasPrice: chain.Price{Tip: number(func(s chain.ChainState) uint64 { return s.GasPrice.Tip }),
@@ -144,7 +145,7 @@ func (q *stateQuery) read(c *Client) (err error) {
 	q.state.Height, q.state.Nonce = messages.Height(q.block.Number), uint64(q.nonce)
 	_, q.state.Delegated = types.ParseDelegation(q.code)
 	q.state.Data = q.data.fee()
-	q.state.BlockGas = uint64(q.block.GasLimit)
+	q.state.BlockGas, q.state.Time = uint64(q.block.GasLimit), uint64(q.block.Time)
 	q.state.ExpiredBefore = uint64(q.block.Time) - min(uint64(q.block.Time), c.grace)
 	return nil
 }
@@ -166,7 +167,7 @@ func gasPriceOf(base *hexutil.Big, query *tipQuery) (chain.Price, error) {
 // maxPriceBits bounds a price, so that twice the price fits 64 bits. It is 4.6 ETH per unit of gas.
 const maxPriceBits = 62
 
-// Status reads from the contracts how each request or tally had ended as of a block. The outcome is
+// Status reads from the contracts how each request had ended as of a block. The outcome is
 // 0 for a pending or unknown one.
 func (s *TxSender) Status(
 	ctx context.Context, requests []messages.Requested, at messages.BlockRef,

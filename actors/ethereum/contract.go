@@ -15,7 +15,7 @@ import (
 )
 
 // contract begins and ends the requests of one kind: the gateway contract has decryptions, the
-// tally contract sums.
+// tally contract sums, the alarm contract alarms.
 type contract interface {
 	// events returns where and by which logs it does so.
 	events() events

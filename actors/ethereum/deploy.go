@@ -33,6 +33,8 @@ type DeployConfig struct {
 	Keys        []NewKey // staged immediately, and activated if Delay is 0
 	// TallyRate is the fee rate of tallies, as NewKey.FeeRate is that of requests.
 	TallyRate messages.Wei
+	// AlarmRate is that of alarms; zero means a multiple of the current gas price.
+	AlarmRate messages.Wei
 	// Progress receives a line for each transaction that is mined; nil receives none.
 	Progress func(line string)
 }
@@ -54,6 +56,7 @@ type Deployment struct {
 	Registry messages.Address
 	Gateway  messages.Address
 	Tally    messages.Address
+	Alarm    messages.Address
 	Block    messages.Height // in which the gateway was deployed; a listener starts there
 }
 
@@ -70,6 +73,7 @@ func Deploy(
 	if err != nil {
 		return Deployment{}, err
 	}
+	config = config.withAlarmRate(state)
 	deployment := deploymentAt(key.Address(), state.Nonce)
 	txs, err := deployment.transactions(config)
 	if err != nil {
@@ -104,9 +108,9 @@ func (c DeployConfig) report(format string, values ...any) {
 	}
 }
 
-// A deployment has four contracts; the gateway is the third.
+// A deployment has five contracts; the gateway is the third.
 const (
-	contractCount = 4
+	contractCount = 5
 	gatewayNumber = 3
 )
 
@@ -116,7 +120,7 @@ func deploymentAt(sender messages.Address, nonce uint64) Deployment {
 		return messages.Address(crypto.CreateAddress(common.Address(sender), nonce))
 	}
 	return Deployment{KeyLog: at(nonce), Registry: at(nonce + 1), Gateway: at(nonce + 2),
-		Tally: at(nonce + 3)}
+		Tally: at(nonce + 3), Alarm: at(nonce + 4)}
 }
 
 // findInterrupted finds a deployment of the account that lacks its last transactions, of total, and
@@ -154,6 +158,7 @@ func (c *Client) isDeployed(
 		{2, d.Registry, registry.PackDelay(), delay[:]},
 		{3, d.Gateway, c.contract.PackRegistry(), word(d.Registry)},
 		{4, d.Tally, contracts.NewTallyContract().PackRegistry(), word(d.Registry)},
+		{5, d.Alarm, c.alarm.PackGovernor(), word(config.Governor)},
 	} {
 		if mined < check.after {
 			break
@@ -217,6 +222,7 @@ const (
 	gasRegistry   = 4_586_700
 	gasGateway    = 4_971_000
 	gasTally      = 4_658_900
+	gasAlarm      = 2_111_500
 	gasStageKey   = 521_000
 	gasActivation = 32_300
 )
@@ -241,6 +247,7 @@ func (d Deployment) transactions(config DeployConfig) ([]deployTx, error) {
 			common.FromHex(contracts.TallyContractMetaData.Bin),
 			contracts.NewTallyContract().PackConstructor(common.Address(d.Registry), governor, delay,
 				governor, common.Hash(config.TallyRate).Big())...)},
+		alarmTx(d.Alarm, config),
 	}
 	for _, newKey := range config.Keys {
 		stage, err := stageKeyTx(d.Registry, newKey)

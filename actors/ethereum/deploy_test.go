@@ -86,7 +86,7 @@ func (d *testChain) deployAgain(from ethereum.SenderKey, keys ...ethereum.NewKey
 func TestInterruptedDeploymentIsResumed(t *testing.T) {
 	d := newTestChain(t)
 	first, lines, err := d.deployAgain(d.rival)
-	if err != nil || len(lines) != 4 || !strings.Contains(lines[1], first.Registry.String()) {
+	if err != nil || len(lines) != 5 || !strings.Contains(lines[1], first.Registry.String()) {
 		t.Fatalf("%q, %v", lines, err)
 	}
 	second, lines, err := d.deployAgain(d.rival, d.key)
@@ -113,7 +113,7 @@ func TestDeploymentIsResumedAfterTheKeyLog(t *testing.T) {
 	d.expect(d.rival.Address(), 0)
 	d.mine()
 	deployment, lines, err := d.deployAgain(d.rival, d.key)
-	if err != nil || deployment.KeyLog != messages.Address(keyLog) || len(lines) != 6 ||
+	if err != nil || deployment.KeyLog != messages.Address(keyLog) || len(lines) != 7 ||
 		!strings.Contains(lines[0], "resumes") {
 		t.Errorf("%+v: %q, %v", deployment, lines, err)
 	}
@@ -183,7 +183,7 @@ func TestFaucetPaysForADeployment(t *testing.T) {
 		alloc[common.Address(account.Address())] = types.Account{Balance: gift}
 		return startInProcess(t, alloc)
 	})
-	if _, lines, err := d.deployAgain(account, d.key); err != nil || len(lines) != 6 {
+	if _, lines, err := d.deployAgain(account, d.key); err != nil || len(lines) != 7 {
 		t.Fatalf("%q, %v", lines, err)
 	}
 	left, err := d.node.BalanceAt(t.Context(), common.Address(account.Address()), nil)

@@ -22,7 +22,7 @@ func headOf(head *endpoint.Header) chain.Head {
 		Time: head.Time}
 }
 
-// Scan reads the events of gateway and tally contract in the blocks from..to. It reads headers in
+// Scan reads the events of the contracts of all kinds in the blocks from..to. It reads headers in
 // batches, linked by parent hash, and proven receipts of the blocks whose bloom filter matches. All
 // data comes from one endpoint. With a quorum above 1, a quorum must agree on the last header,
 // which proves all before it.

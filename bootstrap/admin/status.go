@@ -137,8 +137,9 @@ type Program struct {
 	// Proven reports that the process has shown since its start that it works: a party has signed a
 	// canary, or enough parties have for a node.
 	Proven bool `json:"proven,omitempty"`
-	// Tally is the contract for secret sums that the process is configured to serve.
+	// Tally and Alarm are the contracts beside the gateway that the process is configured to serve.
 	Tally string `json:"tally,omitempty"`
+	Alarm string `json:"alarm,omitempty"`
 	// Upkeep is nil of an older program, and while the process waits for its secrets.
 	Upkeep *Upkeep `json:"upkeep,omitempty"`
 	// ConfigKeys lists the keys of its configuration; only of the process that was asked.

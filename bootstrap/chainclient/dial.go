@@ -37,12 +37,13 @@ func open(ctx context.Context, section config.ChainSection, clock messages.Clock
 	if err != nil {
 		return nil, err
 	}
-	tally, err := section.TallyContract()
+	optional, err := section.OptionalAddresses()
 	if err != nil {
 		return nil, err
 	}
 	cfg := ethereum.Config{ChainID: messages.ChainID(section.ID), Gateway: gateway,
-		Registry: registry, Tally: tally, Start: messages.Height(section.Start), Finality: finality,
+		Registry: registry, Tally: optional[messages.KindSum], Alarm: optional[messages.KindAlarm],
+		Start: messages.Height(section.Start), Finality: finality,
 		Timeout: section.Timeout, Poll: section.Poll, Quorum: section.Quorum,
 		WSEndpoints: section.WSEndpoints, ReportedHashes: section.ReportedHashes(),
 		Shared: shared, Final: final, Publish: publish, Clock: clock}

@@ -3,6 +3,7 @@ package config
 import (
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -88,6 +89,7 @@ type ChainSection struct {
 	Gateway   string            `koanf:"gateway" validate:"required,address"`
 	Registry  string            `koanf:"registry" validate:"required,address"`
 	Tally     string            `koanf:"tally" validate:"omitempty,address"` // empty: no secret sums
+	Alarm     string            `koanf:"alarm" validate:"omitempty,address"` // empty: no alarms
 	Start     uint64            `koanf:"start"`                              // deployment block
 	Finality  string            `koanf:"finality" validate:"required,finality"`
 	Hashes    string            `koanf:"hashes" validate:"omitempty,oneof=computed reported"`
@@ -299,6 +301,9 @@ func (c ChainSection) validateRelations() error {
 	if c.Tally == c.Gateway || c.Tally == c.Registry {
 		return messages.BadConfig("chain.tally", "is the same as chain.gateway or chain.registry")
 	}
+	if c.Alarm != "" && slices.Contains([]string{c.Gateway, c.Registry, c.Tally}, c.Alarm) {
+		return messages.BadConfig("chain.alarm", "is the same as another contract of the section")
+	}
 	if c.Quorum > len(c.Endpoints) {
 		return messages.BadConfig("chain.quorum", fmt.Sprintf(
 			"%d endpoints cannot agree where %d are listed", c.Quorum, len(c.Endpoints)))
@@ -389,15 +394,35 @@ func (c ChainSection) Contracts() (gateway, registry messages.Address, err error
 	return gateway, registry, nil
 }
 
-// TallyContract parses the address of the contract for secret sums, zero if none is configured.
-func (c ChainSection) TallyContract() (tally messages.Address, err error) {
-	if c.Tally == "" {
-		return tally, nil
+// OptionalContract is a contract beside the gateway. Its requests are served if it is configured.
+type OptionalContract struct {
+	Kind     messages.RequestKind
+	Key      string // in the configuration
+	Request  string // what one of its requests is called
+	Requests string // and several
+	Address  string // "" if it is not configured
+}
+
+// Optional returns the contracts beside the gateway, configured or not.
+func (c ChainSection) Optional() []OptionalContract {
+	return []OptionalContract{{messages.KindSum, "chain.tally", "tally", "tallies", c.Tally},
+		{messages.KindAlarm, "chain.alarm", "alarm", "alarms", c.Alarm}}
+}
+
+// OptionalAddresses parses the addresses of the configured contracts beside the gateway.
+func (c ChainSection) OptionalAddresses() (map[messages.RequestKind]messages.Address, error) {
+	addresses := map[messages.RequestKind]messages.Address{}
+	for _, contract := range c.Optional() {
+		if contract.Address == "" {
+			continue
+		}
+		address, err := parseAddress(contract.Address)
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", contract.Key, err)
+		}
+		addresses[contract.Kind] = address
 	}
-	if tally, err = parseAddress(c.Tally); err != nil {
-		return tally, fmt.Errorf("chain.tally: %w", err)
-	}
-	return tally, nil
+	return addresses, nil
 }
 
 func parseAddress(text string) (messages.Address, error) {

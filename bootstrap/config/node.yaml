@@ -15,6 +15,8 @@ chain:
   tally: ""                   # contract for secret sums; default empty: none are decrypted. Endpoints
                               # must prove final state: Reth needs --rpc.eth-proof-window. Set it on all
                               # nodes before the first tally: gateway node check-upgrade names who is too old
+  alarm: ""                   # contract for calls at a time; default empty: the nodes make none. Set it on
+                              # all nodes before the first alarm. gateway chain deploy --alarm-for adds one
   start: 0                    # block of the gateway's deployment; default 0
   finality: finalized         # finalized, safe, latest or confirmations:N; default finalized
   poll: 1s                    # how often to look for new blocks; default 1s

@@ -46,6 +46,7 @@ chain:
   registry: "0x00000000000000000000000000000000000000a2"
   tally: ""                   # contract for secret sums; default empty: none are decrypted. Endpoints
                               # must prove final state: Reth needs --rpc.eth-proof-window
+  alarm: ""                   # contract for calls at a time, which only nodes serve; default empty
   start: 0
   finality: finalized
   poll: 1s

@@ -34,6 +34,7 @@ type Deployment struct {
 	Gateway  string // address of the contract
 	Registry string // address of the contract
 	Tally    string // address of the contract
+	Alarm    string // address of the contract
 	Start    uint64 // the first block to read
 	LogLevel string // "" for the default
 	Dealt    bool   // a dealer has made the key; otherwise the parties make it
@@ -103,7 +104,7 @@ func (d Deployment) chain() config.ChainSection {
 	section := config.DefaultNodeConfig().Chain
 	section.ID = d.Chain
 	section.Gateway, section.Registry, section.Start = d.Gateway, d.Registry, d.Start
-	section.Tally = d.Tally
+	section.Tally, section.Alarm = d.Tally, d.Alarm
 	section.Finality = d.Finality
 	section.Poll = chainPoll
 	section.Endpoints = []config.EndpointSection{{URL: d.ChainURL, Operator: d.Operator}}

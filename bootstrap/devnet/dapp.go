@@ -25,9 +25,9 @@ func (n *Network) writeDappFile(context.Context) error {
 		return messages.StorageFailed("read account", err)
 	}
 	text := fmt.Sprintf("RPC_URL=%s\nCHAIN_ID=%d\nGATEWAY=%s\nGATEWAY_URL=http://%s\nKEY_ID=%s\n"+
-		"MASTER_PUBLIC_KEY=%s\nPRIVATE_KEY=0x%s\n", n.chainURL(), n.Plan.Chain, n.Plan.Gateway,
-		n.OfRole(RoleNode)[0].HTTP, key.Key, hex.EncodeToString(key.Master[:]),
-		strings.TrimSpace(string(account)))
+		"MASTER_PUBLIC_KEY=%s\nPRIVATE_KEY=0x%s\nALARMS=%s\n", n.chainURL(), n.Plan.Chain,
+		n.Plan.Gateway, n.OfRole(RoleNode)[0].HTTP, key.Key, hex.EncodeToString(key.Master[:]),
+		strings.TrimSpace(string(account)), n.Plan.Alarm)
 	if err := os.WriteFile(n.Path(DappFile), []byte(text), 0o600); err != nil {
 		return messages.StorageFailed("write "+DappFile, err)
 	}

@@ -108,6 +108,7 @@ type Plan struct {
 	Gateway  string        `json:"gateway,omitempty"` // address of the contract once it is deployed
 	Registry string        `json:"registry,omitempty"`
 	Tally    string        `json:"tally,omitempty"`
+	Alarm    string        `json:"alarm,omitempty"`
 	Start    uint64        `json:"start,omitempty"`
 }
 

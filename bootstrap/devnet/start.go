@@ -189,7 +189,8 @@ func (n *Network) deployContracts(ctx context.Context) error {
 		return err
 	}
 	n.Plan.Gateway, n.Plan.Registry = deployed.Gateway.String(), deployed.Registry.String()
-	n.Plan.Tally, n.Plan.Start = deployed.Tally.String(), uint64(deployed.Start)
+	n.Plan.Tally, n.Plan.Alarm = deployed.Tally.String(), deployed.Alarm.String()
+	n.Plan.Start = uint64(deployed.Start)
 	n.logf("contracts deployed: gateway %s, the key is in its registry", n.Plan.Gateway)
 	return n.save()
 }
@@ -302,8 +303,8 @@ func WriteConfig(path string, cfg any) error {
 func (n *Network) deployment() Deployment {
 	return Deployment{Folder: n.dir, Chain: n.Plan.Chain, ChainURL: n.chainURL(),
 		ChainWS: n.Plan.ChainWS, Finality: n.finality(), Operator: "dev",
-		Gateway: n.Plan.Gateway, Registry: n.Plan.Registry, Tally: n.Plan.Tally, Start: n.Plan.Start,
-		LogLevel: n.options.LogLevel, Dealt: true}
+		Gateway: n.Plan.Gateway, Registry: n.Plan.Registry, Tally: n.Plan.Tally, Alarm: n.Plan.Alarm,
+		Start: n.Plan.Start, LogLevel: n.options.LogLevel, Dealt: true}
 }
 
 func (n *Network) nodeConfig(member Member) config.NodeConfig {

@@ -71,8 +71,8 @@ func (t *target) checkChain(ctx context.Context) []Check {
 	return append(checks, t.checkRegistry(ctx, usable[0].client)...)
 }
 
-// checkFunds checks whether the account of a node can pay for settlements. checkSender reports an
-// invalid key.
+// checkFunds checks whether the account of a node can pay for settlements, and whether alarms pay
+// for themselves. checkSender reports an invalid key.
 func (t *target) checkFunds(ctx context.Context, client *ethereum.Client) []Check {
 	if t.role == messages.RoleParty {
 		return nil
@@ -86,11 +86,12 @@ func (t *target) checkFunds(ctx context.Context, client *ethereum.Client) []Chec
 	if err != nil {
 		return []Check{Fail(name, remedyReplace, "%v", err)}
 	}
+	alarms := t.checkAlarms(ctx, client, state.GasPrice.Cap)
 	transactions, err := chain.CheckFunds(key.Address(), state)
 	if err != nil {
-		return []Check{Warn(name, "send coins to the account", "%v", err)}
+		return []Check{Warn(name, "send coins to the account", "%v", err), alarms}
 	}
-	return []Check{OK(name, "%s affords %d transactions", key.Address(), transactions)}
+	return []Check{OK(name, "%s affords %d transactions", key.Address(), transactions), alarms}
 }
 
 // checkSockets connects to each WebSocket endpoint as the listener does. Without them, new blocks

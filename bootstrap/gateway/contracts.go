@@ -1,17 +1,20 @@
 package main
 
 import (
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"kmsgateway/bootstrap/cli"
 	"kmsgateway/bootstrap/keys"
+	"kmsgateway/messages"
 )
 
 func deployCommand() *cobra.Command {
 	var what keys.DeployOptions
 	var dry bool
+	var alarmFor string
 	var form output
 	deploy := &cobra.Command{
 		Use:   "deploy --rpc URL --sender FILE",
@@ -27,6 +30,9 @@ func deployCommand() *cobra.Command {
 				}
 			}
 			what.Progress = func(line string) { cmd.PrintErrln(line) }
+			if alarmFor != "" {
+				return deployAlarm(cmd, what, alarmFor, form)
+			}
 			if dry {
 				chain, account, err := what.Preview(cmd.Context())
 				if err != nil {
@@ -62,8 +68,29 @@ func deployCommand() *cobra.Command {
 			"to finalize a block")
 	flags.DurationVar(&what.Delay, "delay", 0,
 		"delay of governance actions; default 48h, none on development chains")
+	flags.StringVar(&alarmFor, "alarm-for", "",
+		"address of the registry of an earlier deployment: deploy only an alarm contract for it")
 	flags.BoolVar(&dry, "dry-run", false, "print what would be deployed and do nothing")
 	form.flag(deploy)
 	cli.Require(deploy, "rpc", "sender")
+	for _, other := range []string{"key", "grace", "min-lifetime", "delay", "dry-run"} {
+		deploy.MarkFlagsMutuallyExclusive("alarm-for", other)
+	}
 	return deploy
+}
+
+// deployAlarm adds an alarm contract to a deployment, and prints its key of the configurations.
+func deployAlarm(cmd *cobra.Command, what keys.DeployOptions, registry string, form output) error {
+	var address messages.Address
+	if address.UnmarshalText([]byte(strings.ToLower(registry))) != nil {
+		return cli.Malformed("alarm-for", "want the address of the registry: 0x and 40 hex digits")
+	}
+	alarm, err := keys.DeployAlarm(cmd.Context(), what, address)
+	if err != nil {
+		return cli.Interrupted(cmd.Context(), err)
+	}
+	if form == outputTable {
+		form = outputYAML
+	}
+	return form.print(cmd, map[string]any{"chain": map[string]any{"alarm": alarm}}, nil)
 }

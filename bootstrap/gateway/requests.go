@@ -64,7 +64,7 @@ func showRequestCommand() *cobra.Command {
 		Use:   "show ID",
 		Short: "Show the history of one request and the response of each party",
 		Long: "ID is a number, the start of a digest (0x and at least 8 hex digits), or " +
-			"chain/number/digest.",
+			"chain/number/digest. An alarm or a tally that is not due yet needs its whole id.",
 	}
 	artifact := show.Flags().String("abi", "",
 		"file with the app's ABI, such as out/App.sol/App.json, to name the error of a failed callback")
@@ -107,6 +107,10 @@ func nameError(callback *admin.Callback, path string) error {
 
 func drawTimeline(p *page, t admin.Timeline) {
 	p.line("request  %s", t.Request)
+	if t.State == admin.StateOpen && len(t.Events) == 0 { // it is not due yet
+		p.line("state    %s, %s", t.State, t.Stage)
+		return
+	}
 	p.line("state    %s, %s after %s", t.State, t.Stage, took(t.Took))
 	if t.Code != "" {
 		p.line("because  %s", because(t.Code, ""))

@@ -69,6 +69,7 @@ type Deployed struct {
 	Gateway  messages.Address `json:"gateway"`
 	Registry messages.Address `json:"registry"`
 	Tally    messages.Address `json:"tally,omitzero"` // zero where secret votes cannot be served
+	Alarm    messages.Address `json:"alarm"`
 	Start    messages.Height  `json:"start"`
 	Hashes   string           `json:"hashes,omitempty"`
 	// Endpoints has the endpoints that were used.
@@ -133,7 +134,7 @@ func (d DeployOptions) Preview(ctx context.Context) (messages.ChainID, messages.
 	return client.Chain(), key.Address(), client.Close()
 }
 
-// Deploy deploys key log, registry, gateway and tally contract, and registers the key.
+// Deploy deploys key log, registry, gateway, tally and alarm contract, and registers the key.
 func Deploy(ctx context.Context, d DeployOptions) (deployed Deployed, err error) {
 	key, client, err := d.open(ctx)
 	if err != nil {
@@ -145,7 +146,7 @@ func Deploy(ctx context.Context, d DeployOptions) (deployed Deployed, err error)
 		return Deployed{}, err
 	}
 	cfg := ethereum.DeployConfig{Grace: d.Grace, Delay: d.delay(client.Chain()), MinLifetime: least,
-		TallyRate: feeRate(client.Chain()), Progress: d.Progress}
+		TallyRate: feeRate(client.Chain()), AlarmRate: feeRate(client.Chain()), Progress: d.Progress}
 	if d.PublicKey != "" {
 		fresh, err := newKey(d.PublicKey, key.Address(), feeRate(client.Chain()))
 		if err != nil {
@@ -155,7 +156,8 @@ func Deploy(ctx context.Context, d DeployOptions) (deployed Deployed, err error)
 	}
 	contracts, err := ethereum.Deploy(ctx, client, key, cfg)
 	deployed = Deployed{Chain: client.Chain(), Gateway: contracts.Gateway,
-		Registry: contracts.Registry, Tally: contracts.Tally, Start: contracts.Block}
+		Registry: contracts.Registry, Tally: contracts.Tally, Alarm: contracts.Alarm,
+		Start: contracts.Block}
 	if client.ReportedHashes() {
 		deployed.Hashes, deployed.Tally = config.HashesReported, messages.Address{}
 	}
@@ -168,11 +170,24 @@ func Deploy(ctx context.Context, d DeployOptions) (deployed Deployed, err error)
 	return deployed, err
 }
 
+// DeployAlarm adds an alarm contract to the deployment with a registry, and returns its address.
+func DeployAlarm(ctx context.Context, d DeployOptions, registry messages.Address) (
+	alarm messages.Address, err error) {
+	key, client, err := d.open(ctx)
+	if err != nil {
+		return alarm, err
+	}
+	defer func() { err = errors.Join(err, client.Close()) }()
+	return ethereum.DeployAlarm(ctx, client, key, registry,
+		ethereum.DeployConfig{AlarmRate: feeRate(client.Chain()), Progress: d.Progress})
+}
+
 // devFeeRate is the fee rate on development chains, in wei per unit of gas, so that an app
 // that pays nothing fails there already. It covers the gas of settlements.
 const devFeeRate = 5_000_000_000
 
-// feeRate returns the fee rate of a new key and of tallies. On a real chain it is 0 until setFee.
+// feeRate returns the fee rate of a new key, of tallies and of alarms. On a real chain it is 0: until
+// setFee for the first two, while that of alarms follows from the gas price.
 func feeRate(chain messages.ChainID) (rate messages.Wei) {
 	if config.IsDevChain(uint64(chain)) {
 		binary.BigEndian.PutUint64(rate[len(rate)-8:], devFeeRate)

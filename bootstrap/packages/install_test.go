@@ -247,7 +247,7 @@ func upgradeKeepsState(t *testing.T, folder string) {
 		sed -i 's/^Version:.*/Version: 0.0.1/' old/DEBIAN/control
 		dpkg-deb -Znone -b old "$ROOT/old.deb"
 		cp "$DEB" keys/public.json "$ROOT"
-		grep -vE '^ *(hashes|tally):' chain.yaml > "$ROOT/chain.yaml" # that version lacks both
+		grep -vE '^ *(hashes|tally|alarm):' chain.yaml > "$ROOT/chain.yaml" # that version lacks them
 		cp accounts/account-4.key "$ROOT/account.key"`, "ROOT="+root, "PREVIOUS="+previous,
 		"DEB="+absolute(t, built+"/*_amd64.deb"))
 	in(`apt-get install -y /old.deb

@@ -77,6 +77,12 @@ func explain(status ethereum.RequestStatus, stage string, delay messages.Code) P
 	return p
 }
 
+// Callback says why a callback fails.
+func Callback(failure *ethereum.CallbackFailure) admin.Callback {
+	explained, _ := explainCallback(failure)
+	return explained
+}
+
 // explainCallback says why a callback fails, and what to do about it.
 func explainCallback(failure *ethereum.CallbackFailure) (c admin.Callback, remedy string) {
 	const retry = "anyone may call retryCallback of the gateway contract."

@@ -93,7 +93,7 @@ func (s *situation) load(role messages.Role, path string) (data string, err erro
 		return cfg.Party.Data, err
 	}
 	cfg, err := config.LoadNode(path)
-	s.own.Tally = cfg.Chain.Tally
+	s.own.Tally, s.own.Alarm = cfg.Chain.Tally, cfg.Chain.Alarm
 	return cfg.Node.Data, err
 }
 

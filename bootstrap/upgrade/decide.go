@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"kmsgateway/bootstrap/admin"
+	"kmsgateway/bootstrap/config"
 	"kmsgateway/bootstrap/doctor"
-	"kmsgateway/messages"
 )
 
 var ok, warn, fail = doctor.OK, doctor.Warn, doctor.Fail
@@ -18,8 +18,10 @@ func (s *situation) decide() []doctor.Check {
 	if s.status.Kind == admin.KindNode {
 		checks = append(checks, s.entries(), s.voters())
 		checks = append(checks, s.parties()...)
-		if s.own.Tally != "" {
-			checks = append(checks, s.tally())
+		for _, contract := range optionalOf(s.own) {
+			if contract.Address != "" {
+				checks = append(checks, s.optional(contract))
+			}
 		}
 	} else {
 		checks = append(checks, ok("parties",
@@ -167,31 +169,42 @@ func (s *situation) parties() (checks []doctor.Check) {
 	return checks
 }
 
-// tally finds nodes that would hold up all requests, or lose a tally, once there is one.
-func (s *situation) tally() doctor.Check {
-	const name = "chain.tally"
+// optionalOf returns the contracts beside the gateway as a process has them configured.
+func optionalOf(program admin.Program) []config.OptionalContract {
+	return config.ChainSection{Tally: program.Tally, Alarm: program.Alarm}.Optional()
+}
+
+// optional finds nodes that would hold up all requests, or lose one, once a contract beside the
+// gateway has its first.
+func (s *situation) optional(contract config.OptionalContract) doctor.Check {
 	var old, other []string
 	for _, member := range s.members {
 		if member.Name != s.status.Name && member.RaftRole == admin.RoleVoter &&
-			member.Format < messages.TallyVersion {
+			member.Format < contract.Kind.FirstVersion() {
 			old = append(old, member.Name)
 		}
 	}
+	same := func(theirs config.OptionalContract) bool {
+		return theirs.Kind == contract.Kind && strings.EqualFold(theirs.Address, contract.Address)
+	}
 	for _, running := range s.programs[1:] {
 		if running.Kind == admin.KindNode && running.Config != "" &&
-			!strings.EqualFold(running.Tally, s.own.Tally) {
+			!slices.ContainsFunc(optionalOf(running), same) {
 			other = append(other, running.Name)
 		}
 	}
-	switch {
+	switch name, one := contract.Key, contract.Request; {
 	case len(old) > 0:
 		return fail(name, "leave it empty until they are upgraded",
-			"%s cannot read tallies: the first one would hold up all requests", strings.Join(old, ", "))
+			"%s cannot read %s: the first one would hold up all requests", strings.Join(old, ", "),
+			contract.Requests)
 	case len(other) > 0:
-		return warn(name, "set it on all nodes before a tally is created",
-			"%s has another value: a tally that it sees as the leader is lost", strings.Join(other, ", "))
+		return warn(name, "set it on all nodes before the first "+one,
+			"%s has another value: each %s that it sees as the leader is lost",
+			strings.Join(other, ", "), one)
+	default:
+		return ok(name, "all nodes serve it")
 	}
-	return ok(name, "all nodes serve it")
 }
 
 // proven finds members that have been replaced and have not shown yet that they work.

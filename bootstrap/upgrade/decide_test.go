@@ -77,6 +77,9 @@ func TestUpgradeIsDecided(t *testing.T) {
 		{"an old node would hold up tallies", "chain.tally", func(s *situation) {
 			s.own.Tally, s.members[1].Format = "0x01", 5
 		}, "fail", "node-2 cannot read tallies"},
+		{"an old node would hold up alarms", "chain.alarm", func(s *situation) {
+			s.own.Alarm, s.members[1].Format, s.members[2].Format = "0x01", 7, 7
+		}, "fail", "node-2, node-3 cannot read alarms"},
 		{"a node serves no tallies", "chain.tally", func(s *situation) {
 			s.own.Tally, s.programs[1].Tally = "0xAA", "0xaa"
 		}, "warn", "node-3 has another value"},

@@ -41,11 +41,17 @@ func (l *Ledger) Rows() (open iter.Seq2[messages.Requested, bool]) {
 
 // Tallies returns tallies without a total, those that close first: at most limit.
 func (l *Ledger) Tallies(limit int) (open []messages.Requested) {
-	l.fsm.read(func(s *state.State) { open = s.Unnumbered(limit) })
+	l.fsm.read(func(s *state.State) { open = s.Unnumbered(messages.KindSum, limit) })
 	return open
 }
 
-// Row looks up a tally, or a public request by number and digest. It is unknown if it was never
+// Waiting returns the open requests that are not due yet, but will be at a block time, in seconds.
+func (l *Ledger) Waiting(until uint64) (open []messages.Requested) {
+	l.fsm.read(func(s *state.State) { open = s.Waiting(until) })
+	return open
+}
+
+// Row looks up a request of any contract by number and digest. It is unknown if it was never
 // admitted, was removed by a reorg, or ended and is pruned.
 func (l *Ledger) Row(id messages.RequestID) (r messages.Requested, open, sent, known bool) {
 	l.fsm.read(func(s *state.State) { r, open, sent, known = s.Row(id) })

@@ -265,7 +265,8 @@ type Requested struct {
 	Fee           []byte                 `protobuf:"bytes,8,opt,name=fee,proto3" json:"fee,omitempty"`                               // at most 32, big-endian without leading zeros
 	BlockTime     uint64                 `protobuf:"varint,9,opt,name=block_time,json=blockTime,proto3" json:"block_time,omitempty"` // seconds
 	Place         *EventPlace            `protobuf:"bytes,10,opt,name=place,proto3" json:"place,omitempty"`
-	DueAt         uint64                 `protobuf:"varint,11,opt,name=due_at,json=dueAt,proto3" json:"due_at,omitempty"` // of a tally, which has no number and handles: block time, seconds
+	DueAt         uint64                 `protobuf:"varint,11,opt,name=due_at,json=dueAt,proto3" json:"due_at,omitempty"` // of a request without a number and handles: block time, seconds
+	Kind          uint32                 `protobuf:"varint,12,opt,name=kind,proto3" json:"kind,omitempty"`                // absent for decryptions and sums, which due_at tells apart
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -373,6 +374,13 @@ func (x *Requested) GetPlace() *EventPlace {
 func (x *Requested) GetDueAt() uint64 {
 	if x != nil {
 		return x.DueAt
+	}
+	return 0
+}
+
+func (x *Requested) GetKind() uint32 {
+	if x != nil {
+		return x.Kind
 	}
 	return 0
 }
@@ -3844,7 +3852,7 @@ const file_messages_wire_gateway_proto_rawDesc = "" +
 	"\x05proof\x18\x01 \x01(\x0e2\x11.kmsgateway.ProofR\x05proof\x12,\n" +
 	"\x12callback_gas_limit\x18\x02 \x01(\rR\x10callbackGasLimit\x12\x1a\n" +
 	"\bdeadline\x18\x03 \x01(\x04R\bdeadline\x12\x1b\n" +
-	"\trefund_to\x18\x04 \x01(\fR\brefundTo\"\xe0\x02\n" +
+	"\trefund_to\x18\x04 \x01(\fR\brefundTo\"\xf4\x02\n" +
 	"\tRequested\x12/\n" +
 	"\arequest\x18\x01 \x01(\v2\x15.kmsgateway.RequestIDR\arequest\x12\x10\n" +
 	"\x03app\x18\x02 \x01(\fR\x03app\x12\x10\n" +
@@ -3858,7 +3866,8 @@ const file_messages_wire_gateway_proto_rawDesc = "" +
 	"block_time\x18\t \x01(\x04R\tblockTime\x12,\n" +
 	"\x05place\x18\n" +
 	" \x01(\v2\x16.kmsgateway.EventPlaceR\x05place\x12\x15\n" +
-	"\x06due_at\x18\v \x01(\x04R\x05dueAt\"\xd9\x01\n" +
+	"\x06due_at\x18\v \x01(\x04R\x05dueAt\x12\x12\n" +
+	"\x04kind\x18\f \x01(\rR\x04kind\"\xd9\x01\n" +
 	"\x05Ended\x12/\n" +
 	"\arequest\x18\x01 \x01(\v2\x15.kmsgateway.RequestIDR\arequest\x12-\n" +
 	"\aoutcome\x18\x02 \x01(\x0e2\x13.kmsgateway.OutcomeR\aoutcome\x12\x16\n" +

@@ -157,6 +157,13 @@ func (l *Ledger) Rows() iter.Seq2[messages.Requested, bool] {
 	return l.state.OpenRows()
 }
 
+// Waiting returns the open requests that are not due yet, but will be at a block time.
+func (l *Ledger) Waiting(until uint64) []messages.Requested {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.state.Waiting(until)
+}
+
 // Journal returns the transactions with an open nonce, by sender and nonce.
 func (l *Ledger) Journal() []messages.JournaledTx {
 	l.mu.Lock()

@@ -41,7 +41,7 @@ func (c *Chain) Cast(to messages.RequestID, vote tally.Ciphertext) messages.Hash
 	return tx.Hash
 }
 
-// create stores a tally.
+// create stores a tally or an alarm.
 func (b *Block) create(tx *Tx, log messages.LogRef) {
 	created := *tx.request
 	created.Log, created.BlockTime = log, b.Head.Time

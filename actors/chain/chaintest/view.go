@@ -116,7 +116,7 @@ func (v View) State(sender messages.Address, requests []messages.Requested) chai
 	defer v.chain.mu.Unlock()
 	now := v.head.Head.Time
 	found := chain.ChainState{Height: v.head.Head.Ref.Number, Nonce: v.head.state.nonces[sender],
-		ExpiredBefore: now - min(now, gracePeriod), BlockGas: v.chain.blockGas,
+		Time: now, ExpiredBefore: now - min(now, gracePeriod), BlockGas: v.chain.blockGas,
 		GasPrice: chain.Price{Tip: 1, Cap: v.chain.base + 1}, Delegated: v.chain.delegated[sender],
 		Data: v.chain.dataFee}
 	binary.BigEndian.PutUint64(found.Balance[24:], v.chain.balance)

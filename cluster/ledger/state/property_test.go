@@ -3,6 +3,7 @@ package state
 import (
 	"bytes"
 	"math/rand/v2"
+	"slices"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -145,7 +146,8 @@ func checkDerived(t *rapid.T, s *State) {
 			t.Fatal("a tally is above the cursor")
 		}
 		closed := r.requested.DueAt <= s.time
-		if s.due[id] != (closed && r.result == nil) || s.over[id] != (closed && r.result != nil) {
+		if s.due[id] != (closed && r.result == nil) || s.over[id] != (r.result != nil) ||
+			slices.Contains(s.waiting, r) != (!closed && r.result == nil) {
 			t.Fatalf("a tally is due: %t, over: %t", s.due[id], s.over[id])
 		}
 		if r.result != nil {

@@ -24,9 +24,9 @@ type State struct {
 	ended    outcomeCounts
 	rows     []*row                      // by ascending number; blocks never descend
 	byID     map[messages.RequestID]*row // those without a number
-	waiting  laterRows                   // of these: not due yet
+	waiting  laterRows                   // of these: not due yet; see waits
 	due      map[messages.RequestID]bool // of these: due and open
-	over     map[messages.RequestID]bool // of these: due and ended
+	over     map[messages.RequestID]bool // of these: ended
 	users    []*userRow
 	userByID map[messages.RequestID]*userRow
 	accounts map[messages.Address]*account
@@ -192,6 +192,7 @@ func (s *State) prune() {
 			delete(s.over, id)
 		}
 	}
+	s.compactWaiting()
 	s.pruneUsers()
 	for _, a := range s.accounts { // accounts are independent: map order does not matter
 		s.retained -= a.prune(limit)

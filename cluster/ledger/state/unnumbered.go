@@ -10,8 +10,8 @@ import (
 )
 
 // A contract may give its requests no consecutive numbers, and may make one that is due later, such
-// as a tally when it closes. The row exists from its event on, because the cursor then moves past
-// that event. From DueAt on it is treated like every other.
+// as a tally when it closes, or an alarm. The row exists from its event on, because the cursor then
+// moves past that event. From DueAt on it is treated like every other. It may end before.
 
 // inRange is what the earlier events of a range say about a request without a number.
 type inRange struct{ created, ended bool }
@@ -68,19 +68,32 @@ func (w *laterRows) Pop() any {
 // addUnnumbered adds a row. reportDue must follow.
 func (s *State) addUnnumbered(r *row) {
 	s.byID[r.requested.Request] = r
-	heap.Push(&s.waiting, r)
+	if r.result == nil {
+		heap.Push(&s.waiting, r)
+	} else {
+		s.over[r.requested.Request] = true
+	}
 }
 
-// reportDue moves the rows whose time has come from waiting to due, or to over if they have ended.
-// It returns an update for each that is due.
+// waits reports whether a row of the heap is open. One that ends before its time stays there,
+// because finding it would take a search.
+func (s *State) waits(r *row) bool { return s.byID[r.requested.Request] == r }
+
+// compactWaiting removes the rows that have ended from the heap when they are most of it. Otherwise
+// alarms that are booked and cancelled at once would take memory for months.
+func (s *State) compactWaiting() {
+	if len(s.waiting) > 2*len(s.byID) {
+		s.waiting = slices.DeleteFunc(s.waiting, func(r *row) bool { return !s.waits(r) })
+		heap.Init(&s.waiting)
+	}
+}
+
+// reportDue moves the rows whose time has come from waiting to due, and returns an update for each.
 func (s *State) reportDue() (updates []any) {
 	var due []*row
 	for len(s.waiting) > 0 && s.waiting[0].requested.DueAt <= s.time {
-		id := heap.Pop(&s.waiting).(*row).requested.Request
-		if r := s.byID[id]; r.result != nil {
-			s.over[id] = true
-		} else {
-			s.due[id] = true
+		if r := heap.Pop(&s.waiting).(*row); s.waits(r) {
+			s.due[r.requested.Request] = true
 			due = append(due, r)
 		}
 	}
@@ -94,11 +107,8 @@ func (s *State) reportDue() (updates []any) {
 // endUnnumbered replaces a row that has ended.
 func (s *State) endUnnumbered(ended *row) {
 	id := ended.requested.Request
-	s.byID[id] = ended
-	if s.due[id] {
-		delete(s.due, id)
-		s.over[id] = true
-	}
+	s.byID[id], s.over[id] = ended, true
+	delete(s.due, id)
 }
 
 // dueRows returns the open rows without a number that are due, by block and log.
@@ -110,13 +120,32 @@ func (s *State) dueRows() (due []*row) {
 	return due
 }
 
-// Unnumbered returns open requests without a number, those that are due first: at most limit.
-func (s *State) Unnumbered(limit int) (open []messages.Requested) {
-	next, later := s.dueRows(), slices.Clone(s.waiting)
-	for len(next) < limit && len(later) > 0 {
-		if r := heap.Pop(&later).(*row); r.result == nil {
-			next = append(next, r)
+// Waiting returns the open requests that are not due yet, but will be at a block time, by block and
+// log. It visits only these in the heap.
+func (s *State) Waiting(until uint64) (open []messages.Requested) {
+	var found []*row
+	for next := []int{0}; len(next) > 0; next = next[1:] {
+		if at := next[0]; at < len(s.waiting) && s.waiting[at].requested.DueAt <= until {
+			found, next = append(found, s.waiting[at]), append(next, 2*at+1, 2*at+2)
 		}
+	}
+	slices.SortFunc(found, compareLogs)
+	for _, r := range found {
+		if s.waits(r) {
+			open = append(open, r.requested)
+		}
+	}
+	return open
+}
+
+// Unnumbered returns open requests of a kind without numbers, those that are due first: at most
+// limit.
+func (s *State) Unnumbered(kind messages.RequestKind, limit int) (open []messages.Requested) {
+	other := func(r *row) bool { return r.requested.Kind != kind || !s.waits(r) }
+	next := slices.DeleteFunc(s.dueRows(), other)
+	later := slices.DeleteFunc(slices.Clone(s.waiting), other)
+	for heap.Init(&later); len(next) < limit && len(later) > 0; {
+		next = append(next, heap.Pop(&later).(*row))
 	}
 	for _, r := range next[:min(limit, len(next))] {
 		open = append(open, r.requested)

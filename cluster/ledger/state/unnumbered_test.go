@@ -16,7 +16,7 @@ func tallyID(n byte) messages.RequestID {
 
 // tally returns the event of a tally that closes at a time. Its log index is n.
 func tally(n byte, block messages.BlockRef, closesAt uint64) messages.Event {
-	return messages.Event{Requested: &messages.Requested{Request: tallyID(n),
+	return messages.Event{Requested: &messages.Requested{Kind: messages.KindSum, Request: tallyID(n),
 		Options: messages.Options{Proof: messages.ProofOpening},
 		Log:     messages.LogRef{Block: block, LogIndex: uint32(n)},
 		DueAt:   closesAt}}

@@ -11,7 +11,9 @@ import (
 const (
 	// SnapshotVersion is the first byte of a snapshot. It must increase whenever wire.Record changes.
 	// Newer versions are rejected; fields that an older version lacks are zero.
-	SnapshotVersion = 6
+	SnapshotVersion = 7
+	// userAppsVersion is the first one with the apps of users' requests.
+	userAppsVersion = 6
 	// talliesVersion is the first one with requests without a number.
 	talliesVersion = 5
 	// partiesVersion is the first one with parties.
@@ -25,8 +27,10 @@ const (
 // snapshot to any of them.
 func (s *State) version() byte {
 	switch s.EntryVersion() {
-	case 7:
+	case 8:
 		return SnapshotVersion
+	case 7:
+		return userAppsVersion
 	case 6:
 		return talliesVersion
 	case 5:
@@ -36,28 +40,30 @@ func (s *State) version() byte {
 }
 
 // EntryVersion returns the version of the entries that made this state, as far as the state shows
-// it: 7 with the apps of users' requests, 6 with requests without a number or former accounts of
-// parties, 5 with parties. A program that reads these entries also reads the snapshot.
+// it: that of the newest kind among its requests, at least 7 with the apps of users' requests, 6
+// with former accounts of parties, 5 with parties. A program that reads these entries also reads
+// the snapshot.
 func (s *State) EntryVersion() uint8 {
+	version := uint8(1)
+	for _, r := range s.byID { // a maximum: map order does not matter
+		version = max(version, r.requested.Kind.FirstVersion())
+	}
 	for _, u := range s.users {
 		if u.admitted.App != (messages.Address{}) {
-			return 7
+			return max(version, 7)
 		}
 	}
 	for _, p := range s.parties {
 		if slices.ContainsFunc(p.machines, func(m messages.PartyMachine) bool {
 			return m.Former != messages.Address{}
 		}) {
-			return 6
+			return max(version, 6)
 		}
 	}
-	switch {
-	case len(s.byID) > 0:
-		return 6
-	case len(s.parties) > 0:
-		return 5
+	if len(s.parties) > 0 {
+		return max(version, 5)
 	}
-	return 1
+	return version
 }
 
 // oldestFormat returns the lowest of the entry versions that the members read, that of this program

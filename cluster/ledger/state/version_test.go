@@ -41,8 +41,8 @@ func TestVersionsIncreaseWithTheFormat(t *testing.T) {
 		message protoreflect.ProtoMessage
 		want    string
 	}{
-		{"entry", messages.EntryVersion, &wire.Batch{}, "7 44d55d19d1deefb7"},
-		{"snapshot", SnapshotVersion, &wire.Record{}, "6 45ed0e672dc79b92"},
+		{"entry", messages.EntryVersion, &wire.Batch{}, "8 d16d1a1ea4bbedee"},
+		{"snapshot", SnapshotVersion, &wire.Record{}, "7 8ba2a0d10d369530"},
 	} {
 		known := map[string]bool{}
 		addFields(row.message.ProtoReflect().Descriptor(), known)
