@@ -118,8 +118,8 @@ drills: ## each page of bootstrap/runbook, step by step with real processes
 ceremonies: ## key ceremonies in virtual time: a kill after each change, random faults, full hostile logs
 	$(VERIFYING) -run 'AreKilledAfter|ManyRandom|FullHostile' ./actors/ceremony{,/keylog}
 
-handovers: ## simulated networks whose keys are handed over, and votes counted, under random faults
-	$(VERIFYING) -run 'ManyHandovers|ManyTallies' ./simulations/simulator
+handovers: ## simulated networks whose keys are handed over, votes counted and alarms called, under random faults
+	$(VERIFYING) -run 'ManyHandovers|ManyTallies|ManyAlarms' ./simulations/simulator
 
 repeats: ## 100 seeds of the simulator repeat and 50 differ; its runtime with the next Go
 	.ci/go with $(MAKE) sim-bin

@@ -61,6 +61,8 @@ func All() []Invariant {
 			noBound, requestsEndInTime},
 		{11, "one sum a tally", "the sum of a tally is decrypted once, and its total is that of the " +
 			"votes", noTotals, onlyTotalsDecrypted},
+		{12, "one call an alarm", "every alarm is called once, and not before its time", noCallTimes,
+			alarmsCalledOnce},
 	}
 }
 

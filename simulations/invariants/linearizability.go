@@ -124,7 +124,7 @@ func (r requestModel) unwound(to messages.Height) requestModel {
 // are left out: they have no number and no block.
 func operationsOf(h History) map[messages.RequestID][]porcupine.Operation {
 	intervals := intervalsOf(longest(h.Ledgers))
-	events, unnumbered := make(map[messages.RequestID]map[event]bool), tallies(h)
+	events, unnumbered := make(map[messages.RequestID]map[event]bool), unnumbered(h)
 	for _, fact := range h.Facts {
 		e := event{name: fact.Name, block: fact.Block, outcome: fact.Detail}
 		switch fact.Name {

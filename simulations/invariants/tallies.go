@@ -6,13 +6,13 @@ import (
 	"kmsgateway/messages"
 )
 
-// tallies returns the tallies that a history shows. Like users' requests they have no number, but
-// they begin in a block. Invariants 1, 2, 5 and 10 treat them as requests that begin when they
-// close.
-func tallies(h History) map[messages.RequestID]bool {
+// unnumbered returns the tallies and alarms that a history shows. Like users' requests they have no
+// number, but they begin in a block. Invariants 1, 2, 5 and 10 treat them as requests that begin
+// when they are due.
+func unnumbered(h History) map[messages.RequestID]bool {
 	found := make(map[messages.RequestID]bool)
 	for _, requested := range h.Canonical {
-		if requested.Kind == messages.KindSum {
+		if requested.Request.Number == 0 {
 			found[requested.Request] = true
 		}
 	}
@@ -25,7 +25,7 @@ func tallies(h History) map[messages.RequestID]bool {
 }
 
 func noTotals(h History) string {
-	if h.Totals == nil && len(tallies(h)) > 0 {
+	if h.Totals == nil && len(unnumbered(h)) > 0 {
 		return "nobody knows the votes"
 	}
 	return ""

@@ -15,7 +15,7 @@ type userRequest struct {
 }
 
 func userRequests(h History) map[messages.RequestID]userRequest {
-	requests, others := make(map[messages.RequestID]userRequest), tallies(h)
+	requests, others := make(map[messages.RequestID]userRequest), unnumbered(h)
 	for _, fact := range h.Facts {
 		if fact.Request.Number > 0 || fact.Request.IsZero() || others[fact.Request] {
 			continue

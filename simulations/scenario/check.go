@@ -63,7 +63,12 @@ func (s Scenario) check() *problem {
 	if p := s.checkTallies(); p != nil {
 		return p
 	}
-	if load := s.Load.Requests + s.Load.Tallies.Count; s.Assertions.Fulfilled > load {
+	alarms := s.Load.Alarms
+	if last := alarms.DueAfter(alarms.Count - 1); alarms.Count > 0 && last >= s.Horizon {
+		return invalid("load.alarms.due", "the last alarm is due at %v, and the run ends at %v", last,
+			s.Horizon)
+	}
+	if load := s.Load.Requests + s.Load.Tallies.Count + alarms.Count; s.Assertions.Fulfilled > load {
 		return invalid("assertions.fulfilled", "the load has only %d requests", load)
 	}
 	for i, number := range s.Assertions.Checked {

@@ -101,7 +101,8 @@ func defaults() Scenario {
 		Keys:  simulator.KeyPlan{Refresh: 100 * time.Second},
 		Chain: simulator.ChainPlan{Period: time.Second, Safe: 4, Finalized: 8, Nodes: 1, Parties: 1},
 		Load: simulator.Load{Every: time.Second, Handles: 1, Tallies: simulator.TallyPlan{
-			Ballots: 10, Closes: 30 * time.Second, Every: 10 * time.Second}},
+			Ballots: 10, Closes: 30 * time.Second, Every: 10 * time.Second},
+			Alarms: simulator.AlarmPlan{Due: 30 * time.Second, Every: 10 * time.Second}},
 		Draws: simulator.Draws{Arrivals: simulator.Fixed, Handles: simulator.Fixed,
 			Blocks: simulator.Fixed, Faults: simulator.Fixed},
 		Assertions: Assertions{Bound: time.Minute, Supersedes: 10, Checked: allInvariants()},

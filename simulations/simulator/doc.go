@@ -13,6 +13,7 @@
 //	Attack      decides what becomes of the messages that Byzantine hosts send
 //	KeyPlan     which parties make the key, and how often they replace their shares
 //	TallyPlan   secret votes: how many, with how many ballots, and when they close
+//	AlarmPlan   calls that an app books: how many, and their times
 //
 // Everything runs in a testing/synctest bubble: time advances only when all goroutines wait. No
 // goroutine outlives Run. A node uses only interfaces that the simulator implements. To crash it,

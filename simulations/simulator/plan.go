@@ -74,6 +74,7 @@ type Load struct {
 	Handles  int           `yaml:"handles" validate:"min=1,max=16"` // 0 means 1
 	Quorum   int           `yaml:"quorum" validate:"min=0,max=100000"`
 	Tallies  TallyPlan     `yaml:"tallies"`
+	Alarms   AlarmPlan     `yaml:"alarms"`
 }
 
 // Kind names a fault.

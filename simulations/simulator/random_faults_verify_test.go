@@ -40,3 +40,14 @@ func TestManyTalliesSurviveRandomFaults(t *testing.T) {
 		})
 	}
 }
+
+func TestManyAlarmsSurviveRandomFaults(t *testing.T) {
+	for seed := range uint64(60) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			t.Parallel()
+			plan := randomPlan(seed)
+			plan.Load.Alarms = AlarmPlan{Count: 12, Due: 2 * second, Every: 3 * second}
+			surviveFaults(t, seed, plan)
+		})
+	}
+}

@@ -82,6 +82,7 @@ func (s *simulation) run() History {
 	s.work.Go(func() { s.submitAll(arrivals) })
 	s.work.Go(s.submitPermits)
 	s.submitTallies()
+	s.bookAlarms()
 	for _, fault := range s.plan.Faults {
 		s.schedule(fault)
 	}
@@ -89,6 +90,9 @@ func (s *simulation) run() History {
 	loaded = max(loaded, time.Duration(s.plan.Permits)*s.plan.Load.Every)
 	if tallies := s.plan.Load.Tallies; tallies.Count > 0 {
 		loaded = max(loaded, tallies.ClosesAfter(tallies.Count-1))
+	}
+	if alarms := s.plan.Load.Alarms; alarms.Count > 0 {
+		loaded = max(loaded, alarms.DueAfter(alarms.Count-1))
 	}
 	s.waitUntil(s.plan.Horizon, func() bool {
 		return time.Since(began) > max(healed, loaded) && s.chain.Pending() == 0 && s.idle() &&

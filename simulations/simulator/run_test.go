@@ -64,7 +64,7 @@ func checkHistory(t *testing.T, seed uint64, plan Plan, h History) {
 	for _, text := range h.Errors {
 		t.Errorf("seed %d: simulator error: %s", seed, text)
 	}
-	if len(h.Submitted) != plan.Load.Requests+plan.Load.Tallies.Count {
+	if len(h.Submitted) != plan.Load.Requests+plan.Load.Tallies.Count+plan.Load.Alarms.Count {
 		t.Errorf("seed %d: %d requests submitted", seed, len(h.Submitted))
 	}
 }
@@ -74,6 +74,7 @@ func TestNodesSettle(t *testing.T) {
 		t.Run(fmt.Sprint(nodes), func(t *testing.T) {
 			plan := smallPlan(nodes, 8)
 			plan.Load.Quorum, plan.Load.Handles = 3, 2
+			plan.Load.Alarms = AlarmPlan{Count: 3, Due: 3 * time.Second, Every: time.Second}
 			h := simulate(t, 1, plan)
 			if took := h.Ended.Sub(h.Began); took > 15*time.Second {
 				t.Errorf("took %v", took)
