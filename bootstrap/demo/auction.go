@@ -58,29 +58,34 @@ func (n *inProcessNetwork) openAuction(ctx context.Context) (*auction, error) {
 		return nil, err
 	}
 	n.logf("sealed-bid auction deployed; it closes in %d seconds", auctionSeconds)
+	return a, n.placeBids(ctx, a)
+}
+
+// placeBids places three bids, of which the last is the highest.
+func (n *inProcessNetwork) placeBids(ctx context.Context, a *auction) error {
 	var sent []common.Hash
 	for i, bidder := range a.bidders {
 		// A random part in wei makes the bids differ, so that there is one winner.
 		extra, err := rand.Int(rand.Reader, big.NewInt(params.Ether))
 		if err != nil {
-			return nil, fmt.Errorf("draw bid: %w", err)
+			return fmt.Errorf("draw bid: %w", err)
 		}
 		amount := new(big.Int).Add(coins(int64(i+1)), extra)
 		sealed, hash, err := n.bid(ctx, bidder, a.address, amount)
 		if err != nil {
-			return nil, err
+			return err
 		}
 		sent = append(sent, hash)
 		a.amounts, a.bids = append(a.amounts, amount), append(a.bids, sealed)
 	}
 	for i, name := range []string{"Ada", "Blaise", "Charles"} {
 		if _, err := a.bidders[i].done(ctx, sent[i]); err != nil {
-			return nil, fmt.Errorf("place bid: %w", err)
+			return fmt.Errorf("place bid: %w", err)
 		}
 		n.logf("%s bids; the chain sees 168 bytes and handle %s..", name,
 			a.bids[i].handle.String()[:10])
 	}
-	return a, nil
+	return nil
 }
 
 // opensWith combines the shares of the first few parties and reports whether the result decrypts
@@ -319,32 +324,41 @@ func (n *inProcessNetwork) revealAuction(ctx context.Context, a *auction) error 
 
 // settleAuction settles the auction and checks that the highest bid has won.
 func (n *inProcessNetwork) settleAuction(ctx context.Context, a *auction, _ *chainResults) error {
-	dapp := contracts.NewSealedBidAuction()
-	if _, err := n.user.do(ctx, &a.address, nil, gasSettle, dapp.PackSettle()); err != nil {
+	data := contracts.NewSealedBidAuction().PackSettle()
+	if _, err := n.user.do(ctx, &a.address, nil, gasSettle, data); err != nil {
 		return fmt.Errorf("settle the auction: %w", err)
 	}
+	paid, err := n.checkWinner(ctx, a)
+	if err == nil {
+		n.logf("Charles wins at %.3f coins; the auction is settled on the chain", paid)
+	}
+	return err
+}
+
+// checkWinner checks that the highest bid has won, and returns it in coins.
+func (n *inProcessNetwork) checkWinner(ctx context.Context, a *auction) (float64, error) {
+	dapp := contracts.NewSealedBidAuction()
 	raw, err := n.user.call(ctx, a.address, dapp.PackWinner())
 	if err != nil {
-		return fmt.Errorf("read winner: %w", err)
+		return 0, fmt.Errorf("read winner: %w", err)
 	}
 	winner, err := dapp.UnpackWinner(raw)
 	if err != nil {
-		return fmt.Errorf("decode winner: %w", err)
+		return 0, fmt.Errorf("decode winner: %w", err)
 	}
 	raw, err = n.user.call(ctx, a.address, dapp.PackPrice())
 	if err != nil {
-		return fmt.Errorf("read price: %w", err)
+		return 0, fmt.Errorf("read price: %w", err)
 	}
 	price, err := dapp.UnpackPrice(raw)
 	if err != nil {
-		return fmt.Errorf("decode price: %w", err)
+		return 0, fmt.Errorf("decode price: %w", err)
 	}
 	last := len(a.bidders) - 1
 	if winner != a.bidders[last].address || price.Cmp(a.amounts[last]) != 0 {
-		return fmt.Errorf("the chain chose %s at %s wei, want %s at %s", winner, price,
+		return 0, fmt.Errorf("the chain chose %s at %s wei, want %s at %s", winner, price,
 			a.bidders[last].address, a.amounts[last])
 	}
 	paid, _ := new(big.Float).Quo(new(big.Float).SetInt(price), big.NewFloat(params.Ether)).Float64()
-	n.logf("Charles wins at %.3f coins; the auction is settled on the chain", paid)
-	return nil
+	return paid, nil
 }

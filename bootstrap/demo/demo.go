@@ -27,6 +27,7 @@ type Scenario string
 // The scenarios.
 const (
 	Auction        Scenario = "auction"         // sealed bids that are revealed to everybody
+	OpenAuction    Scenario = "open-auction"    // the same, without a closing transaction of a person
 	privateMessage Scenario = "private-message" // messages that only their recipient can read
 	Ballot         Scenario = "ballot"          // a secret vote of which only the total is decrypted
 )
@@ -34,7 +35,7 @@ const (
 // Options configure Run.
 type Options struct {
 	Scenario  Scenario // empty means Auction
-	Requests  int      // in total; the auction is one of them. A ballot has one
+	Requests  int      // in total; the auction is one of them. Ballot and open-auction have one
 	Nodes     int
 	Standby   bool // party 1 has a standby address in another region
 	Parties   int
@@ -110,6 +111,12 @@ func (o Options) validateScenario() error {
 			return messages.MalformedField("--friend", "needs --scenario private-message or ballot")
 		}
 		return nil
+	case OpenAuction:
+		if o.Fault == reorg || o.Load != nil || o.Friend != "" {
+			return messages.MalformedField("--scenario",
+				"open-auction does not support --load, --friend and --fault reorg")
+		}
+		return nil
 	case privateMessage:
 		if o.Fault == reorg || o.Load != nil {
 			return messages.MalformedField("--scenario",
@@ -130,7 +137,7 @@ func (o Options) validateScenario() error {
 		}
 		return nil
 	default:
-		return messages.MalformedField("--scenario", "want auction, private-message or ballot")
+		return messages.MalformedField("--scenario", "want auction, open-auction, private-message or ballot")
 	}
 }
 
@@ -180,6 +187,8 @@ func (n *inProcessNetwork) measure(ctx context.Context) (Report, error) {
 	}
 	run := n.runAuction
 	switch n.options.Scenario {
+	case OpenAuction:
+		run = n.runOpenAuction
 	case privateMessage:
 		run = n.runMessages
 	case Ballot:

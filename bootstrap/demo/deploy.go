@@ -26,7 +26,7 @@ func (n *inProcessNetwork) deploy(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	n.gateway = common.Address(deployed.Gateway)
+	n.gateway, n.alarms = common.Address(deployed.Gateway), common.Address(deployed.Alarm)
 	n.registry, n.tallies = common.Address(deployed.Registry), common.Address(deployed.Tally)
 	n.logf("contracts deployed: gateway %s", n.gateway)
 	return nil

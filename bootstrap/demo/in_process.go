@@ -69,6 +69,7 @@ type dappClient struct {
 	gateway  common.Address
 	registry common.Address
 	tallies  common.Address // the contract that adds ballots
+	alarms   common.Address // the contract that calls apps at a time
 	notes    common.Address // the dApp that stores notes
 	key      messages.KeyInfo
 	feeRate  *big.Int // of the key, in wei per unit of gas; read by deployNotes
@@ -342,7 +343,8 @@ func (n *inProcessNetwork) deployment() devnet.Deployment {
 	return devnet.Deployment{Folder: n.folder, Chain: devnet.ChainID, ChainURL: n.chain.URL(),
 		ChainWS: "ws" + strings.TrimPrefix(n.chain.URL(), "http"), Finality: devnet.Finality,
 		Operator: "demo", Dealt: n.options.Dealer, Gateway: n.gateway.Hex(),
-		Registry: n.registry.Hex(), Tally: n.tallies.Hex(), LogLevel: n.options.LogLevel}
+		Registry: n.registry.Hex(), Tally: n.tallies.Hex(), Alarm: n.alarms.Hex(),
+		LogLevel: n.options.LogLevel}
 }
 
 // regionOf returns the region of the node or party with an index, from 1 on.

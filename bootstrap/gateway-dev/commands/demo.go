@@ -34,6 +34,8 @@ const demoHelp = "Starts a chain, the contracts, nodes and parties, which make a
 	"and runs a sealed-bid auction and a number of single decryptions. Exits 1 if a result is " +
 	"missing or differs from what was encrypted. Keeps running until interrupted unless " +
 	"--once is given.\n\n" +
+	"--scenario open-auction has an auction open itself: an alarm requests its bids, and no " +
+	"person sends a transaction after the last bid.\n\n" +
 	"--scenario private-message sends messages that only their recipient can read, checks " +
 	"that all others are refused, and searches the files, logs and metrics of all processes " +
 	"for keys and plaintexts.\n\n" +
@@ -95,7 +97,7 @@ func demoCommand() *cobra.Command {
 	flags.IntVar(&options.Threshold, "threshold", demoThreshold, "t, the number of parties required")
 	flags.IntVar(&options.Nodes, "nodes", demoNodes, "number of gateway nodes")
 	flags.StringVar(&scenario, "scenario", string(demo.Auction),
-		"auction, private-message or ballot")
+		"auction, open-auction, private-message or ballot")
 	flags.StringVar(&options.Friend, "friend", "",
 		"write to this file what a program needs to read a private message, or to cast the last ballot")
 	flags.BoolVar(&options.Dealer, "dealer", false,
@@ -147,9 +149,13 @@ func summary(r demo.Report) string {
 	if r.LoadReport != nil {
 		b.WriteString(loadSummary(r))
 	}
-	fmt.Fprintf(&b, "gas   proof OPENING: %d to verify, %d for the whole settlement\n",
-		r.VerifyGas, r.SettleGas)
-	fmt.Fprintf(&b, "      proof QUORUM:  %d to verify, %d for the whole settlement of %s\n",
+	label := "gas"
+	if r.SettleGas > 0 {
+		fmt.Fprintf(&b, "gas   proof OPENING: %d to verify, %d for the whole settlement\n",
+			r.VerifyGas, r.SettleGas)
+		label = ""
+	}
+	fmt.Fprintf(&b, "%-5s proof QUORUM:  %d to verify, %d for the whole settlement of %s\n", label,
 		r.QuorumVerifyGas, r.QuorumSettleGas, "three bids")
 	fmt.Fprintf(&b, "parties %d, threshold %d, nodes: %d, leader %s, regions %s\n",
 		r.Parties, r.Threshold, r.Nodes, r.Leader, strings.Join(r.Regions, " "))
