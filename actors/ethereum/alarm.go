@@ -3,6 +3,7 @@ package ethereum
 import (
 	"context"
 	"fmt"
+	"math/big"
 
 	"github.com/ethereum/go-ethereum/accounts/abi"
 	"github.com/ethereum/go-ethereum/common"
@@ -53,33 +54,27 @@ func (a alarms) check(ctx context.Context) error {
 	if !a.exists() {
 		return nil
 	}
-	_, err := a.client.AlarmTerms(ctx)
+	_, _, err := a.client.AlarmTerms(ctx)
 	return err
 }
 
-// AlarmTerms is what the alarm contract asks for, and how many alarms wait in it.
-type AlarmTerms struct {
-	FeeRate messages.Wei // the least fee per unit of gas
-	Waiting uint32
-}
-
-// AlarmTerms reads the alarm contract at the newest block. The error is CONFIG if the client has
-// no such contract.
-func (c *Client) AlarmTerms(ctx context.Context) (terms AlarmTerms, err error) {
+// AlarmTerms reads the alarm contract at the newest block: its least fee per unit of gas, and how
+// many alarms wait. The error is CONFIG if the client has no such contract.
+func (c *Client) AlarmTerms(ctx context.Context) (rate *big.Int, waiting uint32, err error) {
 	a := c.alarm
 	var outputs [2][]byte
 	for i, data := range [][]byte{a.PackWaiting(), a.PackFeeRate()} {
 		outputs[i], err = c.callContract(ctx, a.address, data, messages.BlockRef{})
 		if err != nil && !endpoint.IsServerError(err) {
-			return terms, err
+			return nil, 0, err
 		}
 	}
 	waiting, noCount := a.UnpackWaiting(outputs[0]) // also after a revert
 	rate, noRate := a.UnpackFeeRate(outputs[1])
 	if noCount != nil || noRate != nil {
-		return terms, messages.BadConfig("alarm", "no alarm contract at "+a.address.String())
+		return nil, 0, messages.BadConfig("alarm", "no alarm contract at "+a.address.String())
 	}
-	return AlarmTerms{messages.Wei(common.BigToHash(rate)), waiting}, nil
+	return rate, waiting, nil
 }
 
 func (a alarms) events() events {

@@ -208,12 +208,12 @@ func TestAlarmContractIsAddedToADeployment(t *testing.T) {
 		t.Fatal(err)
 	}
 	client = d.dial(d.endpoint(), func(c *ethereum.Config) { c.Alarm = added })
-	terms, err := client.AlarmTerms(t.Context())
+	rate, _, err := client.AlarmTerms(t.Context())
 	if governs, _, _ := client.Governance(t.Context(), added); err != nil || governs != governor ||
-		terms.FeeRate == (messages.Wei{}) {
-		t.Errorf("%s governs; %+v, %v", governs, terms, err)
+		rate.Sign() == 0 {
+		t.Errorf("%s governs; %+v, %v", governs, rate, err)
 	}
-	if _, err := d.dial(d.endpoint()).AlarmTerms(t.Context()); messages.CodeOf(err) != messages.CodeConfig {
+	if _, _, err := d.dial(d.endpoint()).AlarmTerms(t.Context()); messages.CodeOf(err) != messages.CodeConfig {
 		t.Errorf("without an alarm contract: %v", err)
 	}
 }

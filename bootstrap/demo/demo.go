@@ -27,7 +27,7 @@ type Scenario string
 // The scenarios.
 const (
 	Auction        Scenario = "auction"         // sealed bids that are revealed to everybody
-	OpenAuction    Scenario = "open-auction"    // the same, without a closing transaction of a person
+	openAuction    Scenario = "open-auction"    // the same, without a closing transaction of a person
 	privateMessage Scenario = "private-message" // messages that only their recipient can read
 	Ballot         Scenario = "ballot"          // a secret vote of which only the total is decrypted
 )
@@ -111,7 +111,7 @@ func (o Options) validateScenario() error {
 			return messages.MalformedField("--friend", "needs --scenario private-message or ballot")
 		}
 		return nil
-	case OpenAuction:
+	case openAuction:
 		if o.Fault == reorg || o.Load != nil || o.Friend != "" {
 			return messages.MalformedField("--scenario",
 				"open-auction does not support --load, --friend and --fault reorg")
@@ -187,7 +187,7 @@ func (n *inProcessNetwork) measure(ctx context.Context) (Report, error) {
 	}
 	run := n.runAuction
 	switch n.options.Scenario {
-	case OpenAuction:
+	case openAuction:
 		run = n.runOpenAuction
 	case privateMessage:
 		run = n.runMessages

@@ -31,7 +31,7 @@ func (n *inProcessNetwork) awaitBooking(ctx context.Context, t *testing.T, a *au
 
 func TestAuctionOpensItself(t *testing.T) {
 	t.Parallel()
-	n, ctx := startTestNetwork(t, Options{Scenario: OpenAuction, Requests: 1, Parties: 3, Threshold: 2})
+	n, ctx := startTestNetwork(t, Options{Scenario: openAuction, Requests: 1, Parties: 3, Threshold: 2})
 	a := must(n.startOpenAuction(ctx))(t)
 	// On a busy machine its time may have come.
 	if shown := n.awaitBooking(ctx, t, a); len(shown.Events) == 0 && !strings.HasPrefix(shown.Stage, "due at ") {
