@@ -214,7 +214,8 @@ func (o nodeOperator) waiting(digest string) (found admin.Timeline, is bool) {
 		return found, false
 	}
 	row, open, _, _ := o.node.core.ledger.Row(id)
-	found.Request, found.State, found.Asked = id.String(), admin.StateOpen, []string{o.node.cfg.Node.Name}
+	found.Request, found.State = id.String(), admin.StateOpen
+	found.Asked = []string{o.node.cfg.Node.Name}
 	found.Stage = "due at " + time.Unix(int64(row.DueAt), 0).UTC().Format(time.RFC3339)
 	return found, open
 }

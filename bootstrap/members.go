@@ -71,9 +71,9 @@ func (c *Core) withVoters(health messages.Health) messages.Health {
 	return health
 }
 
-// withOldVoters adds to the health of the ledger which voters are too old for a kind of request that
-// this node is configured to serve. A leader waits at the block of the first one until they are
-// upgraded.
+// withOldVoters adds to the health of the ledger which voters are too old for a kind of request
+// that this node is configured to serve. A leader waits at the block of the first one until they
+// are upgraded.
 func (c *Core) withOldVoters(health messages.Health) messages.Health {
 	for _, contract := range c.cfg.Optional {
 		old := votersBefore(contract.Kind.FirstVersion(), c.ledger.Servers(), c.ledger.Members())

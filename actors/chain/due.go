@@ -11,8 +11,8 @@ import (
 )
 
 const (
-	// idleChecks is how many times Rebroadcast a chain has no new block before it counts as idle: 30 s,
-	// more than two slots of Ethereum.
+	// idleChecks is how many times Rebroadcast a chain has no new block before it counts as idle:
+	// 30 s, more than two slots of Ethereum.
 	idleChecks = 2
 	// maxPunctual is the length of the outbox from which punctual settlements are left to the
 	// dispatcher, where apps take turns. Strangers may book thousands for the same second.

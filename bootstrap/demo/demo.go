@@ -137,7 +137,8 @@ func (o Options) validateScenario() error {
 		}
 		return nil
 	default:
-		return messages.MalformedField("--scenario", "want auction, open-auction, private-message or ballot")
+		return messages.MalformedField("--scenario",
+			"want auction, open-auction, private-message or ballot")
 	}
 }
 

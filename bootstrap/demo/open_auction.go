@@ -67,6 +67,7 @@ func (n *inProcessNetwork) awaitWinner(ctx context.Context, a *auction) (Report,
 			return Report{}, fmt.Errorf("%s has sent a transaction after the last bid", person.address)
 		}
 	}
-	n.logf("Charles wins at %.3f coins: a node rang the alarm, and the auction requested its bids", paid)
+	n.logf("Charles wins at %.3f coins: a node rang the alarm, and the auction requested its bids",
+		paid)
 	return n.report(ctx, chain, a.bids)
 }

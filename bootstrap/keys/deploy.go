@@ -186,8 +186,8 @@ func DeployAlarm(ctx context.Context, d DeployOptions, registry messages.Address
 // that pays nothing fails there already. It covers the gas of settlements.
 const devFeeRate = 5_000_000_000
 
-// feeRate returns the fee rate of a new key, of tallies and of alarms. On a real chain it is 0: until
-// setFee for the first two, while that of alarms follows from the gas price.
+// feeRate returns the fee rate of a new key, of tallies and of alarms. On a real chain it is 0:
+// until setFee for the first two, while that of alarms follows from the gas price.
 func feeRate(chain messages.ChainID) (rate messages.Wei) {
 	if config.IsDevChain(uint64(chain)) {
 		binary.BigEndian.PutUint64(rate[len(rate)-8:], devFeeRate)
