@@ -87,6 +87,14 @@ func (c *Core) withOldVoters(health messages.Health) messages.Health {
 	return health
 }
 
+// allReadJoint reports whether all nodes that are up read joint signatures of parties. Others would
+// drop the answer when a proxy passes it on.
+func allReadJoint(table messages.MemberTable) bool {
+	return !slices.ContainsFunc(table.Members, func(member messages.Member) bool {
+		return !member.Down && member.Format < messages.JointVersion
+	})
+}
+
 // votersBefore returns the voters that read no ledger entries of a version.
 func votersBefore(version uint8, servers []ledger.Server,
 	table messages.MemberTable) (old []string) {

@@ -22,3 +22,22 @@ func TestVotersThatAreTooOldAreNamed(t *testing.T) {
 		t.Errorf("%q are too old", old)
 	}
 }
+
+func TestJointSignaturesWaitForTheLastOlderNode(t *testing.T) {
+	node := func(format uint8, down bool) messages.Member {
+		return messages.Member{MemberUp: messages.MemberUp{Format: format}, Down: down}
+	}
+	const older, this = messages.JointVersion - 1, messages.EntryVersion
+	for name, row := range map[string]struct {
+		members []messages.Member
+		want    bool
+	}{
+		"all have this version": {[]messages.Member{node(this, false), node(this, false)}, true},
+		"an older one is up":    {[]messages.Member{node(this, false), node(older, false)}, false},
+		"an older one is down":  {[]messages.Member{node(this, false), node(older, true)}, true},
+	} {
+		if got := allReadJoint(messages.MemberTable{Members: row.members}); got != row.want {
+			t.Errorf("%s: %t", name, got)
+		}
+	}
+}

@@ -28,6 +28,7 @@ const (
 	maxHeldKeys   = 1024 // epochs of all keys of one party: 16 each of 64 keys
 	signatureSize = 64   // Ed25519
 	identitySize  = 32   // its public key
+	jointSize     = 66   // a signature of several answers, without its path
 )
 
 // decoder is a position inside the message that is being decoded. It knows its path. The root

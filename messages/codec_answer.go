@@ -1,6 +1,8 @@
 package messages
 
 import (
+	"fmt"
+
 	"kmsgateway/messages/wire"
 )
 
@@ -104,7 +106,7 @@ func signed[S signedOnWire](p *decoder, kind ShareKind, w S) *Signed {
 		Request:   p.requestID(w.GetRequest()),
 		Party:     p.party("party", w.GetParty()),
 		Epoch:     p.epoch("epoch", w.GetEpoch()),
-		Signature: p.between("signature", w.GetSignature(), signatureSize, signatureSize),
+		Signature: p.signature(w.GetSignature()),
 	}
 	if identity := w.GetIdentity(); len(identity) > 0 {
 		s.Identity = p.between("identity", identity, identitySize, identitySize)
@@ -119,6 +121,17 @@ func signed[S signedOnWire](p *decoder, kind ShareKind, w S) *Signed {
 		return p.between("", share, size, size)
 	})
 	return s
+}
+
+// signature decodes a party's signature of one answer, or a joint one with its path.
+func (p *decoder) signature(from []byte) []byte {
+	switch len(from) {
+	case signatureSize, jointSize + 32, jointSize + 2*32, jointSize + 3*32, jointSize + 4*32:
+		return from
+	}
+	p.fail("signature", fmt.Sprintf("want %d bytes, or %d and 1 to 4 hashes, got %d", signatureSize,
+		jointSize, len(from)))
+	return nil
 }
 
 func shareRefused(p *decoder, w *wire.ShareRefused) *ShareRefused {

@@ -15,6 +15,8 @@ const (
 	// increases when wire.Batch changes. A reader that finds a higher version must stop and apply
 	// nothing, because it would skip unknown fields. It reads all lower versions.
 	EntryVersion = 8
+	// JointVersion is the first version whose readers take answers with joint signatures from others.
+	JointVersion = 8
 	// MaxEntry is the maximum size in bytes of an encoded entry. The fullest block fits.
 	MaxEntry = 8 << 20
 	// MaxEntries is the maximum number of entries that are committed together.

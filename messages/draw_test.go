@@ -116,7 +116,9 @@ func drawSignShares(t *rapid.T) []messages.SignShare {
 	requests := drawMany(t, 1, 5, drawSignShare)
 	receipts := []*messages.ReceiptProof{nil, drawReceipt(t), drawReceipt(t)}
 	receipts[2].Path = receipts[1].Path
+	joint := rapid.Bool().Draw(t, "joint")
 	for i := range requests {
+		requests[i].Joint = joint
 		requests[i].Receipt = rapid.SampledFrom(receipts).Draw(t, "receipt")
 	}
 	return requests
@@ -138,8 +140,9 @@ func drawIdentity(t *rapid.T) []byte {
 // drawSigned returns a generator of answers with shares of one kind.
 func drawSigned(kind messages.ShareKind) func(*rapid.T) messages.Signed {
 	return func(t *rapid.T) messages.Signed {
+		size := rapid.SampledFrom([]int{64, 66 + 32, 66 + 4*32}).Draw(t, "size of the signature")
 		s := messages.Signed{Request: drawRequestID(t), Party: drawParty(t), Epoch: drawEpoch(t),
-			Kind: kind, Signature: drawBytes(t, 64, 64), Identity: drawIdentity(t)}
+			Kind: kind, Signature: drawBytes(t, size, size), Identity: drawIdentity(t)}
 		most := messages.MaxHandles
 		if kind == messages.ShareOfOutcomes || kind == messages.ShareOfSum {
 			s.Subject, most = drawHash(t), 1

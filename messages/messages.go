@@ -84,6 +84,7 @@ type SignShare struct {
 	Log     LogRef
 	Inputs  []InputHint
 	Receipt *ReceiptProof // contains the event; added by the node that calls the party, or nil
+	Joint   bool          // the answer may have a joint signature; set by that node for a whole call
 }
 
 // ShareRefused reports an error of a party, or of the proxy that calls it.

@@ -34,13 +34,15 @@ type Dial func(party messages.PartyInfo) (Client, error)
 // one receipt get the same pointer.
 type Receipt func(ctx context.Context, event messages.LogRef) (*messages.ReceiptProof, error)
 
-// Config holds the dependencies of the proxies. Timeout, Clock and Rand have defaults, Receipt is
-// optional, and the other fields are required.
+// Config holds the dependencies of the proxies. Timeout, Clock and Rand have defaults, Receipt and
+// Joint are optional, and the other fields are required.
 type Config struct {
 	// Parties returns the current parties. It is called for every call to a party, so it must be fast.
 	Parties func() []messages.PartyInfo
 	Client  Dial
 	Receipt Receipt // nil leaves it to the parties to read the events
+	// Joint reports whether all nodes read joint signatures. An answer may be for any of them.
+	Joint   func() bool
 	Monitor *PartyMonitor
 	Timeout time.Duration // for requests without a budget; 0 means defaultTimeout
 	Publish messages.Publish

@@ -52,6 +52,17 @@ func (c Config) addReceipts(ctx context.Context, batch []signRequest) {
 	}
 }
 
+// allowJoint lets the party sign the answers of a call jointly, if all nodes can read that.
+func (c Config) allowJoint(batch []signRequest) {
+	joint := c.Joint != nil && c.Joint()
+	for i, r := range batch {
+		if share, batched := r.message.(messages.SignShare); batched && share.Joint != joint {
+			share.Joint = joint
+			batch[i].message = share
+		}
+	}
+}
+
 // event returns the position of a request's event. A user's request has none.
 func (r signRequest) event() (messages.LogRef, bool) {
 	switch m := r.message.(type) {

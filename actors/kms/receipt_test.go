@@ -3,6 +3,7 @@ package kms_test
 import (
 	"context"
 	"errors"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -52,6 +53,21 @@ func TestProxySendsReceiptsWithRequests(t *testing.T) {
 						t.Error("an attestation was requested without the receipt")
 					}
 				}
+			}
+		}
+	})
+}
+
+// Each call says whether the party may sign jointly: an older node may come back at any time.
+func TestProxyAllowsJointSignaturesWhileAllNodesReadThem(t *testing.T) {
+	var allRead atomic.Bool
+	runTest(t, func(f *fixture) { f.config.Joint = allRead.Load }, func(t *testing.T, f *fixture) {
+		for i, want := range []bool{false, true, false} {
+			allRead.Store(want)
+			f.send(kmstest.SignShare(i, 1, 1))
+			f.wait(time.Second)
+			if sent := f.parties["one"].Calls()[i].Requests[0].(messages.SignShare); sent.Joint != want {
+				t.Errorf("call %d allows a joint signature: %t", i, sent.Joint)
 			}
 		}
 	})

@@ -64,6 +64,34 @@ func TestPartySignsSharesThatVerify(t *testing.T) {
 	}
 }
 
+// A node of an older version would drop an answer with a joint signature, also a repeated one.
+func TestAnswersOfACallHaveOneSignatureIfTheNodeAllowsIt(t *testing.T) {
+	p := newTestParty(t)
+	input := p.encrypt(app, "one", nil)
+	requests := []messages.SignShare{p.newRequest(1, input), p.newRequest(2, input),
+		p.newRequest(3, input)}
+	for _, row := range []struct {
+		joint            bool
+		signatures, size int
+	}{{true, 1, 66 + 2*32}, {false, 3, 64}} {
+		for i := range requests {
+			requests[i].Joint = row.joint
+		}
+		signatures, size := map[string]bool{}, 0
+		for i, answer := range p.signShares(requests...) {
+			if answer.Signed == nil {
+				t.Fatalf("refused: %+v", answer.Refused)
+			}
+			p.wantHonest(answer.Signed, p.info, about(requests[i].Inputs))
+			signature := answer.Signed.Signature
+			signatures[string(signature[:64])], size = true, max(size, len(signature))
+		}
+		if len(signatures) != row.signatures || size != row.size {
+			t.Errorf("joint is %t: %d signatures of up to %d bytes", row.joint, len(signatures), size)
+		}
+	}
+}
+
 // Each case changes one field of a valid request.
 func TestPartyRefusesRequestsThatDoNotMatchTheChain(t *testing.T) {
 	p := newTestParty(t)

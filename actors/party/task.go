@@ -8,6 +8,7 @@ import (
 
 	"kmsgateway/actors"
 	"kmsgateway/actors/party/journal"
+	"kmsgateway/crypto/evidence"
 	"kmsgateway/messages"
 )
 
@@ -122,10 +123,11 @@ func (t *task) remember(before released) {
 }
 
 // isCached reports whether the cached result can be sent again: it exists, the same key share
-// signed it, and governance denies the same handles.
+// signed it, governance denies the same handles, and the node can read its signature.
 func (t *task) isCached() bool {
 	return t.before.signed != nil && t.before.by == t.served.Info.ShareID() &&
-		slices.Equal(t.denied, t.before.denied())
+		slices.Equal(t.denied, t.before.denied()) &&
+		(t.Joint || !evidence.IsJoint(t.before.signed.Signature))
 }
 
 // isRepeat reports whether the same was released before.

@@ -16,6 +16,9 @@ const format = "kmsgateway/evidence/v2"
 // formatSum is format if the file has a sum. Programs that do not know sums refuse it.
 const formatSum = "kmsgateway/evidence/v3"
 
+// formatJoint is format if the signature is a joint one. Programs that know none refuse it.
+const formatJoint = "kmsgateway/evidence/v4"
+
 // MaxFile is the maximum size of an evidence file in bytes: 16 encrypted shares take a third of it.
 const MaxFile = 32 << 10
 
@@ -73,6 +76,9 @@ func (e Evidence) Encode() ([]byte, error) {
 	if e.Sum != nil {
 		f.Format = formatSum
 	}
+	if IsJoint(e.Signature) {
+		f.Format = formatJoint
+	}
 	for _, s := range e.Shares {
 		f.Shares = append(f.Shares, entry{App: s.App[:], Identity: s.Identity[:], Value: s.Value})
 	}
@@ -87,9 +93,9 @@ func Decode(text []byte) (Evidence, error) {
 	if err := json.Unmarshal(text, &f); err != nil {
 		return Evidence{}, fmt.Errorf("%w: %w", ErrFile, err)
 	}
-	if f.Format != format && f.Format != formatSum {
-		return Evidence{}, fmt.Errorf("%w: format %q, want %q or %q", ErrFile, f.Format, format,
-			formatSum)
+	if f.Format != format && f.Format != formatSum && f.Format != formatJoint {
+		return Evidence{}, fmt.Errorf("%w: format %q, want %q to %q", ErrFile, f.Format, format,
+			formatJoint)
 	}
 	e := Evidence{Identity: []byte(f.Identity), Signature: f.Signature, Sum: f.Sum, Answer: Answer{
 		Party: f.Party, Epoch: f.Epoch, Chain: f.Chain, Number: f.Number}}

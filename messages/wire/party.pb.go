@@ -389,13 +389,15 @@ func (x *SignShare) GetBudgetMs() uint64 {
 // is x and y, big-endian, or zeros if the handle is denied. One for a user has 192: c1 (48), c2 (96)
 // and c3 (48), compressed.
 type Signed struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Request       *RequestID             `protobuf:"bytes,1,opt,name=request,proto3" json:"request,omitempty"`
-	Party         uint32                 `protobuf:"varint,2,opt,name=party,proto3" json:"party,omitempty"`
-	Epoch         uint32                 `protobuf:"varint,3,opt,name=epoch,proto3" json:"epoch,omitempty"`
-	Shares        [][]byte               `protobuf:"bytes,4,rep,name=shares,proto3" json:"shares,omitempty"`
-	Signature     []byte                 `protobuf:"bytes,5,opt,name=signature,proto3" json:"signature,omitempty"` // 64, Ed25519 over the digest of the answer (crypto/evidence)
-	Identity      []byte                 `protobuf:"bytes,6,opt,name=identity,proto3" json:"identity,omitempty"`   // 32, the key of signature; set by the node that called the party
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Request *RequestID             `protobuf:"bytes,1,opt,name=request,proto3" json:"request,omitempty"`
+	Party   uint32                 `protobuf:"varint,2,opt,name=party,proto3" json:"party,omitempty"`
+	Epoch   uint32                 `protobuf:"varint,3,opt,name=epoch,proto3" json:"epoch,omitempty"`
+	Shares  [][]byte               `protobuf:"bytes,4,rep,name=shares,proto3" json:"shares,omitempty"`
+	// 64, Ed25519 over the digest of the answer. If the call allows it, a joint signature of several
+	// answers: 66, and 1 to 4 hashes of 32 (crypto/evidence).
+	Signature     []byte `protobuf:"bytes,5,opt,name=signature,proto3" json:"signature,omitempty"`
+	Identity      []byte `protobuf:"bytes,6,opt,name=identity,proto3" json:"identity,omitempty"` // 32, the key of signature; set by the node that called the party
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1136,6 +1138,7 @@ type SignSharesRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Requests      []*SignShare           `protobuf:"bytes,1,rep,name=requests,proto3" json:"requests,omitempty"` // 1 to 64
 	Receipts      *ReceiptProofs         `protobuf:"bytes,2,opt,name=receipts,proto3" json:"receipts,omitempty"` // without one, the party reads the request's event itself
+	Joint         bool                   `protobuf:"varint,3,opt,name=joint,proto3" json:"joint,omitempty"`      // all nodes read joint signatures; older parties ignore it
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1182,6 +1185,13 @@ func (x *SignSharesRequest) GetReceipts() *ReceiptProofs {
 		return x.Receipts
 	}
 	return nil
+}
+
+func (x *SignSharesRequest) GetJoint() bool {
+	if x != nil {
+		return x.Joint
+	}
+	return false
 }
 
 type SignOutcomesRequest struct {
@@ -3220,10 +3230,11 @@ const file_messages_wire_party_proto_rawDesc = "" +
 	"\x06inputs\x18\x06 \x03(\v2\x16.kmsgateway.InputProofR\x06inputs\x12'\n" +
 	"\x0foutcomes_digest\x18\a \x01(\fR\x0eoutcomesDigest\x12\x1b\n" +
 	"\tbudget_ms\x18\b \x01(\x04R\bbudgetMs\x125\n" +
-	"\breceipts\x18\t \x01(\v2\x19.kmsgateway.ReceiptProofsR\breceipts\"}\n" +
+	"\breceipts\x18\t \x01(\v2\x19.kmsgateway.ReceiptProofsR\breceipts\"\x93\x01\n" +
 	"\x11SignSharesRequest\x121\n" +
 	"\brequests\x18\x01 \x03(\v2\x15.kmsgateway.SignShareR\brequests\x125\n" +
-	"\breceipts\x18\x02 \x01(\v2\x19.kmsgateway.ReceiptProofsR\breceipts\"I\n" +
+	"\breceipts\x18\x02 \x01(\v2\x19.kmsgateway.ReceiptProofsR\breceipts\x12\x14\n" +
+	"\x05joint\x18\x03 \x01(\bR\x05joint\"I\n" +
 	"\x13SignOutcomesRequest\x122\n" +
 	"\arequest\x18\x01 \x01(\v2\x18.kmsgateway.SignOutcomesR\arequest\"\xdd\x02\n" +
 	"\tAdmitUser\x12/\n" +
