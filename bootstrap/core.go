@@ -79,6 +79,7 @@ type CoreConfig struct {
 	Publish messages.Publish
 	Clock   messages.Clock
 	Rand    io.Reader // cryptographic, safe for concurrent use
+	Queued  func()    // as in Env
 }
 
 // Core is the part of a node that does not depend on files, sockets and chain client: the ledger
@@ -252,7 +253,7 @@ func (c *Core) stopHost(ctx context.Context) error {
 // createActors creates the actors of every node: aggregator, party proxies and requests.
 func (c *Core) createActors(context.Context) (err error) {
 	cfg := c.cfg
-	c.aggregator, err = aggregator.New(aggregator.Config{Derive: cfg.Derive,
+	c.aggregator, err = aggregator.New(aggregator.Config{Derive: cfg.Derive, Queued: cfg.Queued,
 		Gateway: cfg.Gateway, Publish: cfg.Publish, Clock: cfg.Clock, Rand: cfg.Rand})
 	if err != nil {
 		return err

@@ -22,6 +22,8 @@ type Env struct {
 	Relay messages.Publish       // receives every fact last; may be nil
 	Spans sdktrace.SpanProcessor // receives every span; may be nil
 
+	// Queued is called when shares wait to be signed or combined. It may be nil.
+	Queued  func()
 	Version string // of this program, for status and metrics
 }
 

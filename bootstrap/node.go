@@ -298,7 +298,7 @@ func (n *Node) startCore(ctx context.Context, env Env) error {
 		Relay: n.relayConfig(), KeepReceipt: n.mirror.KeepReceipt,
 		Network: n.network, Keyring: n.keyring, First: section.First, Seeds: n.seedNames(),
 		Voters: section.Voters, Profile: ledger.Profile(section.Profile),
-		Publish: n.telemetry.Publish, Clock: env.Clock, Rand: env.Rand})
+		Publish: n.telemetry.Publish, Clock: env.Clock, Rand: env.Rand, Queued: env.Queued})
 	if err != nil {
 		return err
 	}

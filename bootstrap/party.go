@@ -201,6 +201,7 @@ func (p *Party) open(env Env) error {
 		Anchors:  p.member.Anchors,
 		Identity: p.identity.Signer(), Deriver: p.derive, System: cluster.NewSystem(""),
 		Publish: p.telemetry.Publish, Clock: env.Clock, Rand: env.Rand, Fail: p.fail,
+		Queued:       env.Queued,
 		Authorize:    p.identity.NodeOf,
 		AllowBlinded: p.cfg.Party.AllowBlinded,
 		PublishEvery: audit.DefaultInterval,

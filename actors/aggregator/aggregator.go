@@ -20,6 +20,8 @@ const (
 	// queueLength is the number of requests that a node has in flight. Beyond it the reply is
 	// OVERLOADED.
 	queueLength = 4096
+	// longQueue is the number of requests that one processor opens in about 25 ms.
+	longQueue = 24
 	// maxBatch bounds the requests verified together. The cost per request hardly falls beyond it, and
 	// one invalid share causes a search through the whole batch.
 	maxBatch = 64
@@ -190,7 +192,9 @@ func (a *aggregatorActor) enqueue(ctx actor.Context, into chan<- *job, j *job) {
 	}
 	select {
 	case into <- j:
-		a.aggregator.waiting.Add(1)
+		if a.aggregator.waiting.Add(1) >= longQueue && a.aggregator.cfg.Queued != nil {
+			a.aggregator.cfg.Queued()
+		}
 	default:
 		err := messages.NewError(messages.CodeOverloaded, "combine",
 			fmt.Sprintf("%d requests wait", queueLength))

@@ -361,6 +361,9 @@ func TestQueueIsBounded(t *testing.T) {
 		send()
 		<-busy
 	}
+	if s.queued.Load() {
+		t.Error("it asks for more processors while each request has a worker")
+	}
 	req.Parties = nil // these fail quickly
 	for range aggregator.QueueLength + 1 {
 		send()
@@ -372,6 +375,9 @@ func TestQueueIsBounded(t *testing.T) {
 	}
 	if h := s.aggregator.Health(); h.Grade != messages.Degraded {
 		t.Errorf("health %+v with a full queue", h)
+	}
+	if !s.queued.Load() {
+		t.Error("it does not ask for more processors with a full queue")
 	}
 	close(open)
 	for _, f := range futures {

@@ -23,11 +23,12 @@ type Deriver interface {
 	Coefficients(signers []threshold.Index) (threshold.Coefficients, error)
 }
 
-// Config configures an Aggregator. All fields but Workers are required.
+// Config configures an Aggregator. All fields but Workers and Queued are required.
 type Config struct {
 	Derive  Deriver
 	Gateway messages.Address // the gateway contract, which attestations are bound to
 	Workers int              // number of goroutines; GOMAXPROCS if 0
+	Queued  func()           // called while longQueue requests wait; it must not block
 	Publish messages.Publish
 	Clock   messages.Clock
 	Rand    io.Reader // cryptographically secure and safe for concurrent use

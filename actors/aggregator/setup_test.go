@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"math/rand/v2"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -66,6 +67,7 @@ type testAggregator struct {
 	system     *actor.ActorSystem
 	pid        *actor.PID
 	requests   uint64 // number of requests so far
+	queued     atomic.Bool
 
 	mu    sync.Mutex
 	facts []messages.Fact
@@ -87,7 +89,8 @@ func newTestAggregator(t testing.TB, k, n int, derive aggregator.Deriver) *testA
 	}
 	s.aggregator, err = aggregator.New(aggregator.Config{
 		Derive: derive, Gateway: gateway, Workers: 2, Clock: time.Now,
-		Rand: &lockedReader{from: rand.NewChaCha8([32]byte{9})},
+		Queued: func() { s.queued.Store(true) },
+		Rand:   &lockedReader{from: rand.NewChaCha8([32]byte{9})},
 		Publish: func(_ context.Context, f messages.Fact) {
 			s.mu.Lock()
 			defer s.mu.Unlock()

@@ -1,6 +1,7 @@
 package party
 
 import (
+	"sync/atomic"
 	"time"
 
 	"github.com/asynkron/protoactor-go/actor"
@@ -19,6 +20,7 @@ type mailbox struct {
 	reads        nodePools
 	walletCalls  nodePools // reads that run users' contracts, and wait for a turn there
 	signs        nodePools
+	unsigned     atomic.Int64      // cost of the tasks in signs
 	summaryTimer *time.Timer       // for the omitted facts; nil while there are none
 	drained      chan<- struct{}   // nil unless the party is draining
 	awaiting     []chan<- struct{} // closed when no request is in progress
@@ -73,14 +75,7 @@ func (m *mailbox) do(ctx actor.Context, w work) {
 			wanted: func() bool { return m.core.wants(w) },
 		})
 	case sign:
-		pool := m.signs.of(w[0].key.node)
-		pool.start(job{
-			run: func() {
-				m.signAll(w, func(all []granted) { root.Send(self, all) })
-				pool.end()
-			},
-			wanted: func() bool { return true }, // the worker checks each task's time
-		})
+		m.startSigning(w, func(all []granted) { root.Send(self, all) })
 	case publish:
 		m.publish(w.ctx, w.fact)
 	case reply:
@@ -92,6 +87,29 @@ func (m *mailbox) do(ctx actor.Context, w work) {
 			to.results <- indexedResult{to.index, w.result} // buffered: never blocks
 		}
 	}
+}
+
+// longQueue is the number of shares that one processor signs in about 25 ms.
+const longQueue = 128
+
+// startSigning has a worker sign tasks of one node.
+func (m *mailbox) startSigning(tasks []*task, grant func([]granted)) {
+	cost := int64(0)
+	for _, t := range tasks {
+		cost += int64(t.cost)
+	}
+	if m.unsigned.Add(cost) >= longQueue && m.queued != nil {
+		m.queued()
+	}
+	pool := m.signs.of(tasks[0].key.node)
+	pool.start(job{
+		run: func() {
+			m.signAll(tasks, grant)
+			m.unsigned.Add(-cost)
+			pool.end()
+		},
+		wanted: func() bool { return true }, // the worker checks each task's time
+	})
 }
 
 // readPool returns the pool in which a read runs for a node.

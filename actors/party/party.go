@@ -116,6 +116,7 @@ type Config struct {
 	Timeout time.Duration // of one request; 0 means defaultTimeout
 	Calls   int           // served at once; 0 means DefaultCalls
 	Workers int           // for one node; 0 means one per processor
+	Queued  func()        // called while longQueue shares wait for workers; may be nil, must not block
 }
 
 // settings are shared by mailbox, workers and server. Only the keys change.
@@ -142,6 +143,7 @@ type settings struct {
 	draining    atomic.Bool // set by Drain
 	timeout     time.Duration
 	workers     int
+	queued      func() // nil if not wanted
 	journal     *journal.Journal
 	releases    *wal.Log
 	public      *publicLog
@@ -237,8 +239,8 @@ func settingsOf(config Config) (*settings, error) {
 		rateLimit: RateLimit{Rate: orDefault(config.RateLimit.Rate, DefaultRateLimit.Rate),
 			Burst: orDefault(config.RateLimit.Burst, DefaultRateLimit.Burst)},
 		timeout: orDefault(config.Timeout, defaultTimeout),
-		workers: orDefault(config.Workers, runtime.GOMAXPROCS(0)),
-		health:  &healthState{}, polls: newCallLimiter(pollRate), sums: newCallLimiter(sumRate),
+		workers: orDefault(config.Workers, runtime.GOMAXPROCS(0)), queued: config.Queued,
+		health: &healthState{}, polls: newCallLimiter(pollRate), sums: newCallLimiter(sumRate),
 		times: newCallLimiter(timeRate), public: newPublicLog(filepath.Dir(config.Journal)),
 
 		deployments: make(map[messages.ChainID]Deployment, len(config.Deployments)),

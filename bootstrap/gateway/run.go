@@ -16,6 +16,7 @@ import (
 
 	"kmsgateway/bootstrap"
 	"kmsgateway/bootstrap/cli"
+	"kmsgateway/bootstrap/processors"
 	"kmsgateway/messages"
 	"kmsgateway/messages/secretfile"
 )
@@ -46,10 +47,12 @@ func runCommand() *cobra.Command {
 			if os.Getenv("GOGC") == "" {
 				debug.SetGCPercent(nodeGCPercent)
 			}
-			node, err := bootstrap.StartNode(cmd.Context(), systemEnv(), cfg)
+			cpus := processors.New()
+			node, err := bootstrap.StartNode(cmd.Context(), systemEnv(cpus), cfg)
 			if err != nil {
 				return unlessStopped(err)
 			}
+			defer cpus.Start()()
 			return serve(cmd, fmt.Sprintf("node %s, http://%s, console http://%s/", cfg.Node.Name,
 				node.Addr(), node.AdminAddr()), reloads,
 				running{ready: node.Ready(), failed: node.Failed(), drained: node.Drained(), err: node.Err,
@@ -78,10 +81,12 @@ func partyCommand() *cobra.Command {
 			warn(cmd, secretfile.ProtectMemory())
 			dog := startWatchdog()
 			defer dog.end()
-			party, err := bootstrap.StartParty(cmd.Context(), systemEnv(), cfg)
+			cpus := processors.New()
+			party, err := bootstrap.StartParty(cmd.Context(), systemEnv(cpus), cfg)
 			if err != nil {
 				return unlessStopped(err)
 			}
+			defer cpus.Start()()
 			return serve(cmd, fmt.Sprintf("party %d, %s, console http://%s/", cfg.Party.Index,
 				party.Addr(), party.AdminAddr()), reloads,
 				running{ready: party.Ready(), failed: party.Failed(), drained: party.Drained(),
@@ -112,9 +117,9 @@ func warn(cmd *cobra.Command, err error) {
 	}
 }
 
-func systemEnv() bootstrap.Env {
+func systemEnv(cpus *processors.Limiter) bootstrap.Env {
 	return bootstrap.Env{Clock: time.Now, Rand: rand.Reader, Log: os.Stderr, Relay: tellWaiting,
-		Version: version()}
+		Queued: cpus.Queued, Version: version()}
 }
 
 // hangups delivers SIGHUP, which no longer ends the process.
