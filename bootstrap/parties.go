@@ -124,11 +124,22 @@ func (n *Node) receipts() *chainclient.Receipts {
 	return r
 }
 
-// startMirror copies the public logs of all parties.
+// startMirror copies this node's part of the parties' public logs.
 func (n *Node) startMirror(clock messages.Clock) {
+	var rpc mirror.RPC
+	if n.network != nil {
+		rpc = n.network.RPC()
+	}
+	others := func() []string {
+		if n.ledger.Load() == nil { // the core has not started
+			return nil
+		}
+		return n.core.others()
+	}
 	n.mirror = mirror.Start(mirror.Config{Path: filepath.Join(n.cfg.Node.Data, "audit.db"),
 		Parties: n.keySet.AllParties, Publish: n.telemetry.Publish, Clock: clock,
 		TimeJumps: config.IsDevChain(n.cfg.Chain.ID),
+		RPC:       rpc, Node: n.cfg.Node.Name, Others: others,
 		Read: func(ctx context.Context, party messages.PartyInfo, address, path string, size uint64) (
 			content []byte, next map[string][]byte, err error) {
 			client, err := n.partyClients.client(party, address)

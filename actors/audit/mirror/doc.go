@@ -1,7 +1,9 @@
 // Package mirror copies, serves and checks the public logs of parties, for nodes and for everybody
 // who trusts neither nodes nor parties.
 //
-//	mirror.go    a node's copies of all logs, checked leaf by leaf
+//	mirror.go    a node's copies of logs, checked leaf by leaf
+//	peers.go     which nodes copy which log
+//	serve.go     files for readers, from the copy of any node
 //	follow.go    reads what is new in the log of each party
 //	faults.go    what is false about a log
 //	copy.go      one of them, with its files

@@ -20,16 +20,33 @@ const maxLost = 4
 func (m *Mirror) run(ctx context.Context) {
 	tick := time.NewTicker(m.config.Poll)
 	defer tick.Stop()
+	if m.config.RPC == nil { // otherwise it does not know the other nodes yet
+		m.poll(ctx)
+	}
 	for {
-		for _, party := range m.config.Parties() {
-			for _, address := range party.Endpoints {
+		select {
+		case <-tick.C:
+			m.askPeers(ctx)
+			m.poll(ctx)
+		case <-ctx.Done():
+			return
+		}
+	}
+}
+
+// poll reads each log that is not left to other nodes.
+func (m *Mirror) poll(ctx context.Context) {
+	for _, party := range m.config.Parties() {
+		var others []string // that copy one of its logs in this node's place
+		for _, address := range party.Endpoints {
+			if to := m.leave(party.Index, party.Name+" "+address); to != nil {
+				others = to
+			} else {
 				m.start(ctx, party, address)
 			}
 		}
-		select {
-		case <-tick.C:
-		case <-ctx.Done():
-			return
+		if others != nil {
+			m.passReceipts(ctx, party.Index, others)
 		}
 	}
 }

@@ -2,18 +2,17 @@ package mirror
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io/fs"
-	"slices"
 	"strconv"
 	"strings"
 	"sync"
 	"time"
 
 	"go.etcd.io/bbolt"
+	"golang.org/x/sync/semaphore"
 	"golang.org/x/time/rate"
 
 	"kmsgateway/actors/audit"
@@ -36,15 +35,7 @@ const (
 	batchesPerPoll = 50
 )
 
-// Limits of the files that parties are asked for because somebody reads them here. They are half of
-// what a party allows a node, so that readers do not stop the copies.
-const (
-	readsPerSecond = 32
-	readsAtOnce    = 256
-	readWait       = 5 * time.Second // longest wait of a reader
-)
-
-// Config configures a Mirror. All fields but Show and Poll are required.
+// Config configures a Mirror. Path, Parties, Read, Publish and Clock are required.
 type Config struct {
 	Path    string // of the file with all copies
 	Parties func() []messages.PartyInfo
@@ -59,28 +50,37 @@ type Config struct {
 	// TimeJumps says that parties may release time keys early, as on a chain for development.
 	TimeJumps bool
 
+	// RPC reaches the nodes that Others names, which are up. It is nil for a single node.
+	RPC    RPC
+	Node   string // name of this one
+	Others func() []string
+
 	Poll    time.Duration // 0 means 5 s
 	Publish messages.Publish
 	Clock   messages.Clock
 }
 
-// Mirror copies the public logs of all parties. It checks every leaf, so that a party cannot show
-// one log to nodes and another to owners without a trace, and serves the logs when the party is
-// down. Each address of a party has a log of its own, and a party that has lost its log begins
-// another one.
+// Mirror copies the public logs of parties, unless two other nodes do. It checks every leaf, so
+// that a party cannot show one log to nodes and another to owners without a trace. It serves all
+// logs, also when the party is down. Each address of a party has a log of its own, and a party that
+// has lost its log begins another one.
 type Mirror struct {
 	config Config
 	db     *bbolt.DB
 	broken error // why there are no copies; the node runs without them
 	cancel context.CancelFunc
 	work   sync.WaitGroup
-	reads  *rate.Limiter // of Read at parties
+
+	reads     *rate.Limiter       // of Read at parties
+	peerReads *semaphore.Weighted // of Read at other nodes
 
 	mu       sync.Mutex
 	logs     map[string]*mirrored           // by name; guarded by mu, like the others
 	busy     map[string]bool                // addresses whose log is being read
 	failures map[string]failure             // by address
 	accused  map[messages.PartyIndex]string // of what no log shows by itself; the last time
+	peers    map[string]listing             // by node
+	left     map[string]bool                // addresses whose log is left to other nodes
 
 	receipts receipts
 }
@@ -105,11 +105,15 @@ func Start(config Config) *Mirror {
 	}
 	m := &Mirror{config: config, logs: map[string]*mirrored{}, busy: map[string]bool{},
 		failures: map[string]failure{}, accused: map[messages.PartyIndex]string{},
-		reads: rate.NewLimiter(readsPerSecond, readsAtOnce)}
+		peers: map[string]listing{}, left: map[string]bool{},
+		reads: rate.NewLimiter(readsPerSecond, readsAtOnce), peerReads: semaphore.NewWeighted(peerReads)}
 	ctx, cancel := context.WithCancel(context.Background())
 	m.cancel = cancel
 	if m.broken = m.reopen(); m.broken == nil {
 		m.work.Go(func() { m.run(ctx) })
+		if config.RPC != nil {
+			m.serve(config.RPC)
+		}
 	}
 	return m
 }
@@ -208,56 +212,4 @@ func (m *Mirror) known(party messages.PartyInfo, keys []byte) *mirrored {
 func NameOf(party messages.PartyIndex, keys audit.Keys) string {
 	origin, _, _ := strings.Cut(keys.Log, "+")
 	return fmt.Sprintf("%d-%s", party, origin[strings.LastIndex(origin, "/")+1:])
-}
-
-// Logs implements api.AuditLogs. A log is missing until its first copy is complete.
-func (m *Mirror) Logs() []AuditLog {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	all := make([]AuditLog, 0, len(m.logs))
-	for _, log := range m.logs {
-		if log.Size > 0 {
-			all = append(all, log.AuditLog)
-		}
-	}
-	slices.SortFunc(all, func(a, b AuditLog) int {
-		return cmp.Or(cmp.Compare(a.Party, b.Party), strings.Compare(a.Name, b.Name))
-	})
-	return all
-}
-
-// Read implements api.AuditLogs. path is as in C2SP tlog-tiles, or "keys". The party is asked only
-// for tiles of the copied tree that are not kept here. The error is OVERLOADED if there are too
-// many such reads.
-func (m *Mirror) Read(ctx context.Context, log, path string) ([]byte, error) {
-	m.mu.Lock()
-	found := m.logs[log]
-	if found == nil {
-		for _, other := range m.logs {
-			if fmt.Sprint(uint16(other.Party)) == log && (found == nil || other.Size > found.Size) {
-				found = other
-			}
-		}
-	}
-	size := uint64(0)
-	if found != nil {
-		size = found.Size
-	}
-	m.mu.Unlock()
-	if size == 0 || path == stateFile {
-		return nil, fs.ErrNotExist
-	}
-	if content := found.copy.stored(path); content != nil {
-		return content, nil
-	}
-	if !audit.HasTile(size, path) {
-		return nil, fs.ErrNotExist
-	}
-	waiting, cancel := context.WithTimeout(ctx, readWait)
-	defer cancel()
-	if m.reads.Wait(waiting) != nil { // at once if it would take longer
-		return nil, messages.NewError(messages.CodeOverloaded, "read an audit log",
-			"too many files are read that only the party has")
-	}
-	return found.copy.read(ctx, path)
 }

@@ -2,6 +2,7 @@ package mirror
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -24,6 +25,8 @@ const (
 	// maxReceipts is how many receipts of each party are compared with its log, of those in stuckTime.
 	// They are chosen at random, so that the party cannot know which ones. Each has 1 to 4 kB.
 	maxReceipts = 32
+	// maxCompared is how many are compared at once, with those of nodes that do not copy the log.
+	maxCompared = 8 * maxReceipts
 	// maxUnlogged is how many receipts without a leaf are kept of each party, as proof.
 	maxUnlogged = 8
 	// clockSkew is how much the clocks of party, node and chain may differ, in seconds.
@@ -57,6 +60,17 @@ type receipts struct {
 	parties map[messages.PartyIndex]*sample
 }
 
+// of returns the sample of a party, which it begins if that is missing. r.mu is locked.
+func (r *receipts) of(party messages.PartyIndex, now time.Time) *sample {
+	if r.parties == nil {
+		r.parties = map[messages.PartyIndex]*sample{}
+	}
+	if r.parties[party] == nil {
+		r.parties[party] = &sample{began: now}
+	}
+	return r.parties[party]
+}
+
 // KeepReceipt may keep a party's receipt for a request that was made at a block time, in seconds.
 // It calls read only then. It does not block.
 func (m *Mirror) KeepReceipt(
@@ -65,14 +79,7 @@ func (m *Mirror) KeepReceipt(
 	now := m.config.Clock()
 	m.receipts.mu.Lock()
 	defer m.receipts.mu.Unlock()
-	s := m.receipts.parties[party]
-	if s == nil {
-		s = &sample{began: now}
-		if m.receipts.parties == nil {
-			m.receipts.parties = map[messages.PartyIndex]*sample{}
-		}
-		m.receipts.parties[party] = s
-	}
+	s := m.receipts.of(party, now)
 	s.seen++
 	at := len(s.open)
 	if at == maxReceipts {
@@ -95,6 +102,64 @@ func (r *receipts) due(party messages.PartyIndex, published time.Time) (due []re
 	}
 	due, s.closed, s.open, s.seen, s.began = s.closed, s.open, nil, 0, published
 	return due
+}
+
+// passedReceipt is a receipt on its way to a node that copies the party's log.
+type passedReceipt struct {
+	File  []byte `json:"file"` // of the evidence
+	Since int64  `json:"since"`
+}
+
+// passReceipts gives the due receipts of a party to the first of these nodes that takes them. A
+// party can compute which node gets its answer, so it must not matter which.
+func (m *Mirror) passReceipts(ctx context.Context, party messages.PartyIndex, nodes []string) {
+	var passed []passedReceipt
+	for _, r := range m.receipts.due(party, m.config.Clock()) {
+		if file, err := r.Encode(); err == nil {
+			passed = append(passed, passedReceipt{file, r.since})
+		}
+	}
+	for group := range slices.Chunk(passed, maxReceipts) { // a call has at most 1 MiB
+		body, _ := json.Marshal(group) // bytes and numbers cannot fail
+		m.work.Go(func() {
+			for _, node := range nodes {
+				ctx, cancel := context.WithTimeout(ctx, readWait)
+				_, err := m.config.RPC.Call(ctx, node, topicReceipts, body)
+				if cancel(); err == nil {
+					return
+				}
+			}
+		})
+	}
+}
+
+// handleReceipts takes over receipts of another node. They are compared with the next own ones.
+func (m *Mirror) handleReceipts(_ context.Context, _ string, body []byte) ([]byte, error) {
+	var passed []passedReceipt
+	if err := json.Unmarshal(body, &passed); err != nil {
+		return nil, messages.MalformedField("receipts", err.Error())
+	}
+	parties := m.config.Parties()
+	for _, r := range passed {
+		e, err := evidence.Decode(r.File)
+		if err != nil {
+			return nil, messages.MalformedField("receipts", err.Error())
+		}
+		party := messages.PartyIndex(e.Party)
+		if slices.ContainsFunc(parties, func(p messages.PartyInfo) bool { return p.Index == party }) {
+			m.receipts.add(party, receipt{e, r.Since}, m.config.Clock())
+		}
+	}
+	return nil, nil
+}
+
+// add adds a receipt that is due, unless too many are.
+func (r *receipts) add(party messages.PartyIndex, due receipt, now time.Time) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if s := r.of(party, now); len(s.closed) < maxCompared {
+		s.closed = append(s.closed, due)
+	}
 }
 
 // checkReceipts compares receipts of a party with its logs, when all of them were published long
