@@ -2,6 +2,7 @@ package messages
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -43,13 +44,13 @@ type decoder struct {
 // newDecoder returns the root decoder of a message. Paths in errors begin with its name.
 func newDecoder(name string) *decoder { return &decoder{name: name, index: -1} }
 
-// in descends to a nested message and fails if it is absent.
+// in descends to a nested message and fails if it is absent. It is short enough to be inlined,
+// which keeps most positions on the stack.
 func (p *decoder) in(name string, present bool) *decoder {
-	child := &decoder{above: p, name: name, index: -1}
 	if !present {
-		child.fail("", "missing")
+		p.fail(name, "missing")
 	}
-	return child
+	return &decoder{above: p, name: name, index: -1}
 }
 
 // item descends to one element of a list.
@@ -146,16 +147,20 @@ func decodeList[W, T any](p *decoder, field string, from []W, lo, hi int,
 		p.fail(field, fmt.Sprintf("want %d to %d, got %d", lo, hi, len(from)))
 		return nil
 	}
-	var items []T
+	if len(from) == 0 {
+		return nil
+	}
+	items, item := make([]T, len(from)), p.item(field, 0) // one position moves through the list
 	for i, w := range from {
-		items = append(items, one(p.item(field, i), w))
+		item.index = i
+		items[i] = one(item, w)
 	}
 	return items
 }
 
 // encodeList encodes each element of a list.
 func encodeList[T, W any](from []T, one func(T) W) []W {
-	var items []W
+	items := slices.Grow([]W(nil), len(from))
 	for _, item := range from {
 		items = append(items, one(item))
 	}

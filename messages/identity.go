@@ -1,6 +1,7 @@
 package messages
 
 import (
+	"bytes"
 	"encoding/hex"
 	"fmt"
 	"strconv"
@@ -64,7 +65,9 @@ func (b BlockRef) IsZero() bool { return b == BlockRef{} }
 
 // String returns number and hash, "12:0xab..".
 func (b BlockRef) String() string {
-	return strconv.FormatUint(uint64(b.Number), 10) + ":" + b.Hash.String()
+	var space [maxText]byte
+	text := append(strconv.AppendUint(space[:0], uint64(b.Number), 10), ':')
+	return string(appendPrefixed(text, b.Hash[:]))
 }
 
 // String returns 0x and lower-case hex.
@@ -122,26 +125,29 @@ func (r RequestID) IsZero() bool { return r == RequestID{} }
 // String returns "chain/number/digest", which ParseRequestID reads. It is also the id of the
 // request's virtual actor.
 func (r RequestID) String() string {
-	return strconv.FormatUint(uint64(r.Chain), 10) + "/" + strconv.FormatUint(r.Number, 10) + "/" +
-		r.Digest.String()
+	var space [maxText]byte
+	text := append(strconv.AppendUint(space[:0], uint64(r.Chain), 10), '/')
+	text = append(strconv.AppendUint(text, r.Number, 10), '/')
+	return string(appendPrefixed(text, r.Digest[:]))
 }
 
 // ParseRequestID parses the result of String.
 func ParseRequestID(text string) (RequestID, error) {
-	parts := strings.Split(text, "/")
-	if len(parts) != 3 {
+	first, rest, _ := strings.Cut(text, "/")
+	second, digest, found := strings.Cut(rest, "/")
+	if !found || strings.Contains(digest, "/") {
 		return RequestID{}, MalformedField("request id", "want chain/number/digest")
 	}
-	chain, err := strconv.ParseUint(parts[0], 10, 64)
+	chain, err := strconv.ParseUint(first, 10, 64)
 	if err != nil {
 		return RequestID{}, MalformedField("request id", "chain is not a number")
 	}
-	number, err := strconv.ParseUint(parts[1], 10, 64)
+	number, err := strconv.ParseUint(second, 10, 64)
 	if err != nil {
 		return RequestID{}, MalformedField("request id", "number is not a number")
 	}
 	id := RequestID{Chain: ChainID(chain), Number: number}
-	return id, id.Digest.UnmarshalText([]byte(parts[2]))
+	return id, id.Digest.UnmarshalText([]byte(digest))
 }
 
 // MarshalText returns 0x and lower-case hex.
@@ -183,17 +189,22 @@ func (r *RequestID) UnmarshalText(text []byte) (err error) {
 	return err
 }
 
+// maxText is the size of the longest text of an identity, a RequestID's. It is built on the stack.
+const maxText = 2*len("18446744073709551615/") + 2 + 2*HashSize
+
 func prefixed(b []byte) string {
-	text := [2 + 2*HashSize]byte{'0', 'x'} // not on the heap
-	return string(hex.AppendEncode(text[:2], b))
+	var space [maxText]byte
+	return string(appendPrefixed(space[:0], b))
 }
 
+func appendPrefixed(to, b []byte) []byte { return hex.AppendEncode(append(to, "0x"...), b) }
+
 func parseFixed(field string, into, text []byte) error {
-	digits, found := strings.CutPrefix(string(text), "0x")
+	digits, found := bytes.CutPrefix(text, []byte("0x"))
 	if !found || len(digits) != hex.EncodedLen(len(into)) {
 		return MalformedField(field, fmt.Sprintf("want 0x and %d hex digits", 2*len(into)))
 	}
-	if _, err := hex.Decode(into, []byte(digits)); err != nil {
+	if _, err := hex.Decode(into, digits); err != nil {
 		return MalformedField(field, "not hexadecimal")
 	}
 	return nil

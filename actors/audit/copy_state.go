@@ -31,7 +31,7 @@ type savedRun struct {
 // leaves reads a range of leaves.
 type leaves func(ctx context.Context, from, to uint64) iter.Seq2[[]byte, error]
 
-// ContinueCopy returns a copy from its State, nil for one without leaves. It keeps no labels in
+// ContinueCopy returns a copy from its State, nil for one without leaves. It keeps few labels in
 // memory: from time to time it reads older leaves again, which the caller has kept.
 func ContinueCopy(of Log, state []byte, kept leaves) (*Copy, error) {
 	c := NewCopy(of)

@@ -122,6 +122,7 @@ func TestCopyChecksTheLeavesThatItReadsAgain(t *testing.T) {
 	if _, err := c.Update(t.Context(), log, use); err != nil {
 		t.Fatal(err)
 	}
+	c = must(ContinueCopy(l.known(), must(c.State())(t), kept))(t) // it had kept so few labels
 	log = add(101, 102)
 	for name, labels := range map[string][]Label{"no label": nil, "another label": {labelOf("b", 0)},
 		"many labels": make([]Label, 50)} {

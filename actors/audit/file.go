@@ -29,9 +29,14 @@ func ReadFile(folder, path string) ([]byte, error) {
 		return nil, fmt.Errorf("read the public log: %w", err)
 	}
 	defer file.Close()
-	content, err := io.ReadAll(io.LimitReader(file, messages.MaxLogFile+1))
-	if err == nil && len(content) > messages.MaxLogFile {
+	var content []byte
+	info, err := file.Stat() // files are replaced, not changed
+	if err == nil && info.Size() > messages.MaxLogFile {
 		err = fmt.Errorf("%s has more than %d bytes", path, messages.MaxLogFile)
+	}
+	if err == nil {
+		content = make([]byte, info.Size())
+		_, err = io.ReadFull(file, content)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("read the public log: %w", err)

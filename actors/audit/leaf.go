@@ -16,6 +16,9 @@ const (
 	kindNotice byte = 4 // a Notice, without labels
 )
 
+// leafHead is the size of a leaf's kind and number of labels.
+const leafHead = 1 + 2
+
 // indexHead is the size of an index leaf's time and number of entries. The commitment to the index
 // follows.
 const indexHead = 8 + 8
@@ -54,7 +57,8 @@ type leaf struct {
 var errLeaf = errors.New("not a leaf of an audit log")
 
 func (l leaf) encode() []byte {
-	b := binary.BigEndian.AppendUint16([]byte{l.kind}, uint16(len(l.labels)))
+	b := make([]byte, 0, leafHead+len(l.labels)*len(Label{})+len(l.body))
+	b = binary.BigEndian.AppendUint16(append(b, l.kind), uint16(len(l.labels)))
 	for _, label := range l.labels {
 		b = append(b, label[:]...)
 	}
@@ -62,19 +66,18 @@ func (l leaf) encode() []byte {
 }
 
 func parseLeaf(b []byte) (l leaf, err error) {
-	const head = 3
-	if len(b) < head {
+	if len(b) < leafHead {
 		return l, errLeaf
 	}
 	labels := int(binary.BigEndian.Uint16(b[1:]))
-	body := head + labels*len(Label{})
+	body := leafHead + labels*len(Label{})
 	isIndex, isRelease := b[0] == kindIndex, b[0] == kindPublic || b[0] == kindUser
 	if b[0] < kindPublic || b[0] > kindNotice || isRelease != (labels > 0) || len(b) < body ||
 		isIndex && len(b) < body+indexHead {
 		return l, errLeaf
 	}
 	l.kind, l.body = b[0], b[body:]
-	for at := head; at < body; at += len(Label{}) {
+	for at := leafHead; at < body; at += len(Label{}) {
 		l.labels = append(l.labels, Label(b[at:]))
 	}
 	return l, nil

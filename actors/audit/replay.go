@@ -12,6 +12,10 @@ import (
 // of the releases before and after it.
 const maxSkew = 60
 
+// maxKeptRun is the number of labels of the longest run that a copy keeps in memory, 80 KB. Short
+// runs are merged with nearly every index leaf.
+const maxKeptRun = 8 * blockSize
+
 // indexLeaf returns the leaf that commits to all labels before it. entries is how many entries of
 // the write-ahead log the leaves before it come from.
 func indexLeaf(time int64, entries uint64, index leafIndex) leaf {
@@ -40,8 +44,8 @@ type Replay struct {
 	// own means that the party reads its own log. A false time must not keep it from starting.
 	own bool
 
-	// read returns the labels of a range of leaves. If it is not nil, no labels are kept in memory:
-	// those of merged runs are read again.
+	// read returns the labels of a range of leaves. If it is not nil, only short runs keep their
+	// labels in memory: those of others are read again when they are merged.
 	read func(from, to uint64) ([]place, error)
 }
 
@@ -104,6 +108,10 @@ func (r *Replay) addFresh() (err error) {
 	runs, kept := r.index.runs, r.index.merged(len(r.fresh))
 	parts := []*run{newRun(r.fresh)}
 	for i := kept; i < len(runs); i++ {
+		if runs[i].memory != nil {
+			parts = append(parts, runs[i])
+			continue
+		}
 		next := r.fresh[0].leaf
 		if i+1 < len(runs) {
 			next = runs[i+1].first
@@ -118,8 +126,10 @@ func (r *Replay) addFresh() (err error) {
 	if err != nil {
 		return err
 	}
-	light := &run{size: joined.size, root: joined.root, first: joined.first}
-	r.index = leafIndex{runs: append(slices.Clone(runs[:kept]), light)}
+	if joined.size > maxKeptRun {
+		joined = &run{size: joined.size, root: joined.root, first: joined.first}
+	}
+	r.index = leafIndex{runs: append(slices.Clone(runs[:kept]), joined)}
 	return nil
 }
 

@@ -223,7 +223,11 @@ func (r *run) build(parts []*run, keep func(places) error) error {
 func merge(parts []*run, use func(places) error) (err error) {
 	unread := make([]places, len(parts)) // rest of each run's current block
 	next := make([]int, len(parts))      // number of its next block
-	block := make(places, 0, blockSize*placeSize)
+	size := 0
+	for _, part := range parts {
+		size += part.size
+	}
+	block := make(places, 0, min(max(size, 1), blockSize)*placeSize)
 	for {
 		least := -1
 		for i, part := range parts {

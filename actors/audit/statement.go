@@ -118,11 +118,10 @@ func opens(body, opening []byte) (Statement, error) {
 
 // hashOf hashes parts of fixed size under a tag.
 func hashOf(tag string, parts ...[]byte) messages.Hash {
-	h := sha256.New()
-	h.Write(binary.BigEndian.AppendUint16(nil, uint16(len(tag))))
-	h.Write([]byte(tag))
+	var space [256]byte // for most
+	b := append(binary.BigEndian.AppendUint16(space[:0], uint16(len(tag))), tag...)
 	for _, part := range parts {
-		h.Write(part)
+		b = append(b, part...)
 	}
-	return messages.Hash(h.Sum(nil))
+	return sha256.Sum256(b)
 }

@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"github.com/transparency-dev/tessera/api/layout"
+
+	"kmsgateway/messages"
 )
 
 // Tiles has the hashes of a log that no complete tile has yet, by level (C2SP tlog-tiles). A hash
@@ -14,7 +16,7 @@ type Tiles [][]byte
 const tileSize = layout.TileWidth * sha256.Size
 
 // Add appends the hash of a leaf, and passes each tile that is now complete to put.
-func (t *Tiles) Add(number uint64, hash []byte, put func(path string, content []byte)) error {
+func (t *Tiles) Add(number uint64, hash []byte, put func(path string, content []byte)) {
 	for level := range uint64(64 / layout.TileHeight) {
 		if level == uint64(len(*t)) {
 			*t = append(*t, nil)
@@ -22,27 +24,21 @@ func (t *Tiles) Add(number uint64, hash []byte, put func(path string, content []
 		tile := append((*t)[level], hash...)
 		(*t)[level] = tile
 		if len(tile) < tileSize {
-			return nil
+			return
 		}
 		put(layout.TilePath(level, number>>(layout.TileHeight*(level+1)), 0), tile)
 		(*t)[level] = nil
-		var err error
-		if hash, err = rootOfTile(tile); err != nil {
-			return err
-		}
+		root := rootOfTile(tile)
+		hash = root[:]
 	}
-	return nil
 }
 
-// rootOfTile returns the root over the hashes of a tile.
-func rootOfTile(tile []byte) ([]byte, error) {
-	tree := newTree()
-	for at := 0; at < len(tile); at += sha256.Size {
-		if err := tree.Append(tile[at:at+sha256.Size], nil); err != nil {
-			return nil, err
-		}
+// rootOfTile returns the root over the hashes of a complete tile, or of an aligned half of one.
+func rootOfTile(tile []byte) messages.Hash {
+	if len(tile) == sha256.Size {
+		return messages.Hash(tile)
 	}
-	return rootOf(tree)
+	return hashOfTwo(rootOfTile(tile[:len(tile)/2]), rootOfTile(tile[len(tile)/2:]))
 }
 
 // PartialTiles returns the paths of the incomplete tiles of a log, by level. One without hashes is

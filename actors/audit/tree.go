@@ -61,10 +61,11 @@ func (t *tree) add(leaf []byte) (err error) {
 			t.bundle); err != nil {
 			return err
 		}
-		t.bundle = nil
+		t.bundle = make([]byte, 0, len(t.bundle)) // the next one is about as long
 	}
 	put := func(path string, tile []byte) { err = errors.Join(err, t.complete(path, tile)) }
-	return errors.Join(t.tiles.Add(number, hash, put), err, t.peaks.Append(hash, nil))
+	t.tiles.Add(number, hash, put)
+	return errors.Join(err, t.peaks.Append(hash, nil))
 }
 
 // complete writes a file and removes its incomplete versions. Readers then take the complete one.

@@ -23,7 +23,7 @@ const (
 type partyEntry struct {
 	status  partyStatus
 	answer  messages.Signed       // if received
-	denials string                // which shares of the answer governance denies, as text
+	denials string                // which shares of the answer governance denies; "" for none
 	due     time.Time             // if requested: when the party counts as slow
 	refusal messages.ShareRefused // if refused
 }
@@ -60,7 +60,13 @@ func (t *shareTracker) reset() {
 }
 
 // counted returns the largest group of parties that deny the same handles, in order of arrival.
+// Callers do not change it.
 func (t *shareTracker) counted() []messages.PartyIndex {
+	if !slices.ContainsFunc(t.arrivals, func(party messages.PartyIndex) bool {
+		return t.entry(party).denials != ""
+	}) {
+		return t.arrivals // nothing is denied, as nearly always
+	}
 	groups, largest := map[string][]messages.PartyIndex{}, ""
 	for _, party := range t.arrivals {
 		denials := t.entry(party).denials
@@ -102,7 +108,9 @@ func (t *shareTracker) add(answer messages.Signed) bool {
 	}
 	e.status, e.answer = received, answer
 	if answer.Kind == messages.ShareOfKeys {
-		e.denials = fmt.Sprint(answer.Denied())
+		if denied := answer.Denied(); slices.Contains(denied, true) {
+			e.denials = fmt.Sprint(denied)
+		}
 	}
 	t.arrivals = append(t.arrivals, answer.Party)
 	return true
@@ -205,9 +213,11 @@ func (t *shareTracker) quorum() (q quorum, ok bool) {
 	if t.key.Threshold < 1 || len(counted) < t.key.Threshold {
 		return quorum{}, false
 	}
-	q = quorum{key: t.key, parties: slices.Sorted(slices.Values(counted[:t.key.Threshold]))}
-	for _, party := range q.parties {
-		q.answers = append(q.answers, t.entry(party).answer)
+	q = quorum{key: t.key, parties: slices.Clone(counted[:t.key.Threshold]),
+		answers: make([]messages.Signed, t.key.Threshold)}
+	slices.Sort(q.parties)
+	for i, party := range q.parties {
+		q.answers[i] = t.entry(party).answer
 	}
 	return q, true
 }

@@ -91,7 +91,11 @@ func step(k bls.PublicKey, name []byte, dst string) (bls.Scalar, bls.PublicKey, 
 // lengthPrefixed concatenates u64be(len) || bytes of each part, so that different lists of parts
 // have different encodings.
 func lengthPrefixed(parts ...[]byte) []byte {
-	var out []byte
+	size := 0
+	for _, p := range parts {
+		size += 8 + len(p)
+	}
+	out := make([]byte, 0, size)
 	for _, p := range parts {
 		out = binary.BigEndian.AppendUint64(out, uint64(len(p)))
 		out = append(out, p...)

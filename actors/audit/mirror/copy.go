@@ -155,15 +155,13 @@ func (c *logCopy) add(number uint64, leaf []byte) error {
 	c.bundle = append(c.bundle, leaf...)
 	c.added = number + 1
 	put := func(path string, content []byte) { c.pending[path] = content }
-	if err := c.tiles.Add(number, rfc6962.DefaultHasher.HashLeaf(leaf), put); err != nil {
-		return err
-	}
+	c.tiles.Add(number, rfc6962.DefaultHasher.HashLeaf(leaf), put)
 	if (number+1)%layout.EntryBundleWidth > 0 {
 		return nil
 	}
 	index := number / layout.EntryBundleWidth
 	put(layout.EntriesPath(index, 0), c.bundle)
-	c.bundle = nil
+	c.bundle = make([]byte, 0, len(c.bundle)) // the next one is about as long
 	for c.kept += c.sizeOf(index); c.kept > c.keep && c.first < index; c.first++ {
 		c.kept -= c.sizeOf(c.first)
 		put(layout.EntriesPath(c.first, 0), nil)

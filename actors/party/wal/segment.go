@@ -78,8 +78,8 @@ func scan(file io.ReadSeeker, next place, visit func(at place, entry []byte) err
 	if _, err := file.Seek(next.offset, io.SeekStart); err != nil {
 		return next, err
 	}
-	in := bufio.NewReaderSize(file, maxEntry)
-	for entry := make([]byte, 0, maxEntry); ; {
+	in := bufio.NewReaderSize(file, scanBuffer)
+	for entry := []byte(nil); ; {
 		if _, err := io.ReadFull(in, head[:]); err != nil {
 			return next, ignoreEnd(err)
 		}
@@ -87,7 +87,7 @@ func scan(file io.ReadSeeker, next place, visit func(at place, entry []byte) err
 		if size == 0 || size > maxEntry {
 			return next, nil
 		}
-		entry = entry[:size]
+		entry = slices.Grow(entry[:0], int(size))[:size]
 		if _, err := io.ReadFull(in, entry); err != nil {
 			return next, ignoreEnd(err)
 		}
@@ -101,6 +101,10 @@ func scan(file io.ReadSeeker, next place, visit func(at place, entry []byte) err
 		next = place{next.offset + frameSize + int64(size), sum, next.number + 1}
 	}
 }
+
+// scanBuffer has room for some dozens of usual entries. The public log reads the newest ones every
+// few seconds.
+const scanBuffer = 16 << 10
 
 // ignoreEnd returns nil for the end of a file.
 func ignoreEnd(err error) error {

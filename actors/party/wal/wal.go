@@ -349,8 +349,11 @@ func (l *Log) write(groups []group) error {
 	if l.broken != nil {
 		return l.broken
 	}
-	var b []byte
-	sum, count := l.sum, 0
+	size := 0
+	for _, g := range groups {
+		size += g.size
+	}
+	b, sum, count := make([]byte, 0, size), l.sum, 0
 	for _, g := range groups {
 		for _, content := range g.entries {
 			b, sum = frame(b, content, sum)
