@@ -13,6 +13,7 @@ import (
 	"kmsgateway/cluster/membership"
 	"kmsgateway/cluster/pki"
 	"kmsgateway/messages"
+	"kmsgateway/messages/tick"
 )
 
 // clusterJoiner makes the node a member of the cluster: it joins the ledger, which assigns an
@@ -107,13 +108,11 @@ const incarnationInterval = time.Second
 // leader. A newer process may have taken this one's place in the Raft configuration, so that the
 // table with the newer incarnation never arrives here.
 func (j *clusterJoiner) checkIncarnation() {
-	tick := time.NewTicker(incarnationInterval)
-	defer tick.Stop()
 	for {
 		select {
 		case <-j.ctx.Done():
 			return
-		case <-tick.C:
+		case <-tick.After(incarnationInterval):
 		}
 		if j.core.Leader() != "" {
 			continue

@@ -16,7 +16,8 @@ import (
 
 // The time between two reads grows to the smaller of these, so that an idle process costs its
 // endpoints little. While a ceremony is open, it grows to a quarter of the first, and each block
-// that a WebSocket announces is read at once.
+// that a WebSocket announces is read at once. Without a WebSocket a read takes several calls, and
+// the time grows to four times the first while no ceremony is open.
 const (
 	maxPolls = 16 // times WatchConfig.Poll
 	maxPause = 30 * time.Second
@@ -85,6 +86,8 @@ type Watch struct {
 	done     chan struct{} // closed when run has ended
 	fault    atomic.Pointer[string]
 	closed   sync.Once
+
+	announced atomic.Bool // a WebSocket has announced a block
 }
 
 // snapshot is the keys of the registry at a final block, and the log that has the rest.
@@ -168,7 +171,7 @@ func (w *Watch) run(ctx context.Context) {
 	case <-ctx.Done():
 		return
 	}
-	defer w.config.Client.Follow(func() { signal(w.blocks) })()
+	defer w.config.Client.Follow(func() { w.announced.Store(true); signal(w.blocks) })()
 	var asked chan struct{} // nil unless somebody waits for this read
 	for pause := w.config.Poll; ctx.Err() == nil; {
 		began := time.Now()
@@ -187,8 +190,11 @@ func (w *Watch) run(ctx context.Context) {
 			return
 		}
 		longest := maxPolls * w.config.Poll
-		if w.inProgress() {
+		switch {
+		case w.inProgress():
 			longest /= 4
+		case !w.announced.Load():
+			longest *= 4
 		}
 		if pause = min(4*pause, longest, maxPause); news {
 			pause = w.config.Poll

@@ -10,6 +10,7 @@ import (
 	"github.com/asynkron/protoactor-go/actor"
 
 	"kmsgateway/messages"
+	"kmsgateway/messages/tick"
 )
 
 // Wake tells the listener that the chain may have new blocks. It is a hint: the listener polls as
@@ -22,7 +23,7 @@ type ListenerConfig struct {
 	Ledger   cursor
 	Finality Finality
 	Start    messages.Height // first block to read: the one that deployed the gateway contract
-	Poll     time.Duration   // pause between scans; 1 s if 0
+	Poll     time.Duration   // time between scans; 1 s if 0
 	Publish  messages.Publish
 	Clock    messages.Clock
 }
@@ -81,8 +82,8 @@ type listenerActor struct {
 // scanDone is the result of a scan.
 type scanDone struct{ err error }
 
-// tick is the message of the poll timer.
-type tick struct{}
+// pollDue is the message of the poll timer.
+type pollDue struct{}
 
 // Receive handles one message.
 func (a *listenerActor) Receive(ctx actor.Context) {
@@ -91,7 +92,7 @@ func (a *listenerActor) Receive(ctx actor.Context) {
 		a.workers = newWorkers(ctx)
 		a.scan = scan{ListenerConfig: a.listener.config, width: initialWidth}
 		a.startScan()
-	case Wake, tick:
+	case Wake, pollDue:
 		a.startScan()
 	case scanDone:
 		a.onScanDone(msg.err)
@@ -122,7 +123,7 @@ func (a *listenerActor) onScanDone(err error) {
 		a.startScan()
 	default:
 		a.listener.grade(grade, detail)
-		a.workers.later(a.listener.config.Poll, tick{})
+		a.workers.later(tick.Until(a.listener.config.Poll), pollDue{})
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"kmsgateway/actors"
 	"kmsgateway/messages"
+	"kmsgateway/messages/tick"
 )
 
 const (
@@ -35,12 +36,10 @@ type WatchConfig struct {
 // ask that node for the result. So a party signs one canary for the whole cluster, and all nodes
 // report the same.
 func Watch(ctx context.Context, config WatchConfig) {
-	ticks := time.NewTicker(watchInterval)
-	defer ticks.Stop()
 	for {
 		config.round(ctx)
 		select {
-		case <-ticks.C:
+		case <-tick.After(watchInterval):
 		case <-ctx.Done():
 			return
 		}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"kmsgateway/messages"
+	"kmsgateway/messages/tick"
 )
 
 // CosignConfig configures CarryCosignatures. All fields are required.
@@ -37,7 +38,7 @@ func CarryCosignatures(ctx context.Context, config CosignConfig) {
 			pause *= reserveFactor
 		}
 		select {
-		case <-time.After(pause):
+		case <-tick.After(pause):
 			next = config.round(ctx, next)
 		case <-ctx.Done():
 			return

@@ -15,6 +15,7 @@ import (
 	"kmsgateway/actors"
 	"kmsgateway/crypto/dkg"
 	"kmsgateway/messages"
+	"kmsgateway/messages/tick"
 )
 
 // Component is the relay's name in facts and health.
@@ -204,7 +205,7 @@ func (a *relayActor) schedule() {
 	if a.relay.config.Clock().Before(a.busyUntil) {
 		pause = min(pause, busyPoll)
 	}
-	a.timer = time.AfterFunc(pause, func() { a.send(poll{}) })
+	a.timer = time.AfterFunc(tick.Until(pause), func() { a.send(poll{}) })
 }
 
 // ask calls a party unless it has not answered the last call yet.

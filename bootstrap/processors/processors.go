@@ -13,6 +13,8 @@ import (
 	"sync"
 	"syscall"
 	"time"
+
+	"kmsgateway/messages/tick"
 )
 
 const (
@@ -60,8 +62,6 @@ func (l *Limiter) Start() (stop func()) {
 
 func (l *Limiter) run(ctx context.Context) {
 	defer l.use(true)
-	ticks := time.NewTicker(interval)
-	defer ticks.Stop()
 	l.use(false)
 	left := 0 // intervals until the return to one processor
 	for used := l.used(); ; {
@@ -71,7 +71,7 @@ func (l *Limiter) run(ctx context.Context) {
 			return
 		case <-l.queued:
 			left = calmIntervals
-		case <-ticks.C:
+		case <-tick.After(interval):
 			before := used
 			used, left = l.used(), max(left-1, 0)
 			if used-before > busyTime {

@@ -10,6 +10,7 @@ import (
 
 	"kmsgateway/actors"
 	"kmsgateway/messages"
+	"kmsgateway/messages/tick"
 )
 
 // supervisorID is the name of the supervisor in its actor system.
@@ -364,7 +365,7 @@ func (s *supervisor) schedule(ctx actor.Context) {
 		}
 	}
 	self, root := ctx.Self(), ctx.ActorSystem().Root
-	s.timer = time.AfterFunc(every, func() { root.Send(self, sweep{}) })
+	s.timer = time.AfterFunc(tick.Until(every), func() { root.Send(self, sweep{}) })
 }
 
 func (s *supervisor) reset() {

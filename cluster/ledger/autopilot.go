@@ -10,6 +10,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"kmsgateway/messages"
+	"kmsgateway/messages/tick"
 )
 
 // restInterval is the time between two rounds while no change is due or expected.
@@ -59,11 +60,9 @@ func newAutopilot(l *Ledger, config Config) *autopilot {
 
 // run runs rounds until the ledger closes: one per heartbeat interval, or one per restInterval.
 func (a *autopilot) run() {
-	ticks := time.NewTicker(a.interval)
-	defer ticks.Stop()
 	for {
 		select {
-		case <-ticks.C:
+		case <-tick.After(a.interval):
 		case <-a.ledger.closing:
 			return
 		}

@@ -36,9 +36,10 @@ type monitoredStore struct {
 	path      string
 	clock     messages.Clock
 	publish   messages.Publish
-	closing   chan struct{} // closed by stop
-	truncated atomic.Bool   // the end of the log was deleted and not replaced yet
-	once      sync.Once     // closes closing
+	wrote     func(last uint64) // called after each write of logs; set before raft starts
+	closing   chan struct{}     // closed by stop
+	truncated atomic.Bool       // the end of the log was deleted and not replaced yet
+	once      sync.Once         // closes closing
 
 	lock      sync.Mutex
 	active    int           // lock; running writes: at most one of logs and one of votes
@@ -51,7 +52,8 @@ type monitoredStore struct {
 
 func newMonitoredStore(store Store, config Config) *monitoredStore {
 	return &monitoredStore{LogStore: store.Logs, StableStore: store.Votes, path: store.Path,
-		clock: config.Clock, publish: config.Publish, closing: make(chan struct{})}
+		clock: config.Clock, publish: config.Publish, closing: make(chan struct{}),
+		wrote: func(uint64) {}}
 }
 
 // probe checks that the disk is writable before raft relies on it.
@@ -71,6 +73,9 @@ func (s *monitoredStore) StoreLogs(logs []*raft.Log) error {
 	err := write(true, func() error { return s.LogStore.StoreLogs(logs) })
 	if err == nil {
 		s.truncated.Store(false)
+		if len(logs) > 0 {
+			s.wrote(logs[len(logs)-1].Index)
+		}
 		s.lock.Lock()
 		at, took := s.endedAt, s.took
 		s.lock.Unlock()

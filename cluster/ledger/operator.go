@@ -73,7 +73,10 @@ func (l *Ledger) transfer(ctx context.Context, begin func() raft.Future) error {
 	}
 	done := make(chan error, 1)
 	go func() {
+		rests := &l.replica.files.retry.rests
+		rests.setTransfers(true)
 		done <- begin().Error()
+		rests.setTransfers(false)
 		<-l.transferring
 	}()
 	select {

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"kmsgateway/messages/tick"
 )
 
 const (
@@ -35,12 +37,14 @@ type retryTransport struct {
 	calls           chan raft.RPC  // accepted calls, for raft
 	check           atomic.Pointer[func(raft.RPC) error]
 	hung            func() bool   // the disk of this node hangs
+	rests           rests         // of its pipelines
 	term            atomic.Uint64 // highest term in which this node led
 	closing         chan struct{}
 	once            sync.Once // closes closing
 
 	heartbeat atomic.Pointer[raft.AppendEntriesRequest] // first of the latest term
 
+	due     sync.Map                     // times of the next heartbeat, by ID of the follower
 	matched sync.Map                     // terms of the last success, by name of the follower
 	older   atomic.Pointer[func(string)] // called with a follower whose files are older than before
 }
@@ -151,9 +155,17 @@ func (t *retryTransport) lastLeader() string {
 // errDiskHung replaces the calls of a leader whose disk hangs.
 var errDiskHung = errors.New("the disk does not answer")
 
-// heartbeatPauses of a heartbeat timeout pass between two heartbeats, besides raft's own pause of a
-// tenth to a fifth. So there are three or four in each timeout, instead of five to ten.
-const heartbeatPauses = 6
+// heartbeats are sent in each heartbeat timeout, to all followers in one wake-up. Raft alone would
+// send five to ten.
+const heartbeats = 3
+
+// awaitHeartbeat returns when the next heartbeat to a follower is due, at once if it is late.
+func (t *retryTransport) awaitHeartbeat(follower raft.ServerID) {
+	if due, sent := t.due.Load(follower); sent {
+		t.pause(time.Until(due.(time.Time)))
+	}
+	t.due.Store(follower, time.Now().Add(tick.Until(t.timeout/heartbeats)))
+}
 
 // AppendEntries implements raft.Transport. Heartbeats are not retried: a leader learns from their
 // failure that it is isolated. Other requests are retried until they succeed, this node leads a
@@ -167,7 +179,7 @@ func (t *retryTransport) AppendEntries(id raft.ServerID, target raft.ServerAddre
 		term = t.term.Load()
 	}
 	if isHeartbeat(args) {
-		t.pause(t.timeout / heartbeatPauses)
+		t.awaitHeartbeat(id)
 	}
 	for started := time.Now(); ; {
 		err := errDiskHung
@@ -224,37 +236,6 @@ func (t *retryTransport) AppendEntriesPipeline(id raft.ServerID, target raft.Ser
 		return nil, err
 	}
 	return &pipeline{AppendPipeline: inner, transport: t}, nil
-}
-
-// pipeline fails while the disk hangs, and leaves out most requests without news. Raft sends one
-// after each commitInterval, so that the follower learns what is committed. If it knows that, one
-// in each heartbeat timeout is enough: if it fails, the follower has restarted.
-type pipeline struct {
-	raft.AppendPipeline
-	transport *retryTransport
-	called    time.Time // when raft made the last request
-	sent      time.Time // when the last request was sent
-	committed uint64    // what that said
-}
-
-// AppendEntries implements raft.AppendPipeline, for one goroutine. Raft does not use the future. A
-// request that is left out has no response, so it does not count as contact to the follower.
-func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest,
-	resp *raft.AppendEntriesResponse) (raft.AppendFuture, error) {
-	if p.transport.hung() {
-		return nil, errDiskHung
-	}
-	now := time.Now()
-	// Before it transfers its lead, raft repeats requests without a pause until the follower has all
-	// entries. These are sent, because raft would otherwise wait in a busy loop.
-	repeated := now.Sub(p.called) < commitInterval
-	p.called = now
-	if len(args.Entries) == 0 && args.LeaderCommitIndex == p.committed && !repeated &&
-		now.Sub(p.sent) < p.transport.timeout {
-		return nil, nil
-	}
-	p.sent, p.committed = now, args.LeaderCommitIndex
-	return p.AppendPipeline.AppendEntries(args, resp)
 }
 
 // limitSize drops entries above maxAppendBytes from a request, so that it passes a slow connection

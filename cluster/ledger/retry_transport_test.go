@@ -146,11 +146,33 @@ func TestLedgerAtRestSendsLittle(t *testing.T) {
 			t.Errorf("%d calls in ten seconds", count)
 		}
 		perSecond := float64(requests.Load()-before) / 10 / 2
-		if perSecond > 16 {
+		if perSecond > 12 {
 			t.Errorf("%.1f requests a second to each follower", perSecond)
 		}
 		if now := leader.replica.raft.CurrentTerm(); now != term || !leader.Leader() {
 			t.Errorf("the leader of term %d leads no more in term %d", term, now)
+		}
+	})
+}
+
+// Neither a new entry nor a transfer waits for the end of a rest, whenever it comes.
+func TestLedgerAtRestActsAtOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		tc := newThreeVoters(t, func(c *Config) { c.Timing = lan() })
+		leader := tc.node("n1").ledger
+		propose(t, leader, setup(send(alice, 0, id(1)))...)
+		for count := range uint32(10) {
+			<-time.After(time.Second + time.Duration(count)*97*time.Millisecond)
+			began := time.Now()
+			propose(t, tc.node("n2").ledger, bump(alice, 0, count+1))
+			if took := time.Since(began); took > 3*commitInterval {
+				t.Errorf("a follower has its entry after %s", took)
+			}
+		}
+		<-time.After(time.Second)
+		began := time.Now()
+		if err := leader.TransferTo(t.Context(), "n2"); err != nil || time.Since(began) > commitInterval {
+			t.Errorf("the transfer ends after %s with %v", time.Since(began), err)
 		}
 	})
 }

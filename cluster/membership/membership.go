@@ -19,6 +19,7 @@ import (
 
 	"kmsgateway/cluster"
 	"kmsgateway/messages"
+	"kmsgateway/messages/tick"
 )
 
 const (
@@ -123,7 +124,9 @@ func Start(config Config) (*Membership, error) {
 		return nil, fmt.Errorf("start membership: name, region and addresses take %d bytes, at most %d",
 			len(meta), memberlist.MetaMaxSize)
 	}
-	if m.list, err = memberlist.Create(m.listConfig(meta)); err != nil {
+	settings := m.listConfig(meta)
+	<-tick.After(settings.GossipInterval) // memberlist's tickers begin now, and share later wake-ups
+	if m.list, err = memberlist.Create(settings); err != nil {
 		return nil, fmt.Errorf("start membership: %w", err)
 	}
 	ctx, cancel := context.WithCancel(context.Background())
@@ -284,15 +287,13 @@ func (m *Membership) Stop(ctx context.Context) error {
 // of a leader before another is elected. So a node that has a change to propose looks again soon
 // whether it leads: until then, requests are sent to the dead node.
 func (m *Membership) follow(ctx context.Context) {
-	tick := time.NewTicker(m.config.Timing.Rejoin)
-	defer tick.Stop()
 	var soon <-chan time.Time
 	for {
 		select {
 		case <-ctx.Done():
 			return
 		case <-m.changed:
-		case <-tick.C:
+		case <-tick.After(m.config.Timing.Rejoin):
 		case <-soon:
 		}
 		entries := m.entries()

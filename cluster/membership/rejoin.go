@@ -7,23 +7,21 @@ import (
 	"net"
 	"slices"
 	"strings"
-	"time"
 
 	"kmsgateway/messages"
+	"kmsgateway/messages/tick"
 )
 
 // rejoin periodically joins the nodes that gossip does not see: memberlist itself never contacts
 // dead nodes again.
 func (m *Membership) rejoin(ctx context.Context) {
-	tick := time.NewTicker(m.config.Timing.Rejoin)
-	defer tick.Stop()
 	for {
 		m.join(m.unseen())
 		m.syncKeyring(ctx)
 		select {
 		case <-ctx.Done():
 			return
-		case <-tick.C:
+		case <-tick.After(m.config.Timing.Rejoin):
 		}
 	}
 }

@@ -12,20 +12,19 @@ import (
 
 	"kmsgateway/actors/audit"
 	"kmsgateway/messages"
+	"kmsgateway/messages/tick"
 )
 
 // maxLost is how many logs are kept of a party besides one for each address. It has lost them.
 const maxLost = 4
 
 func (m *Mirror) run(ctx context.Context) {
-	tick := time.NewTicker(m.config.Poll)
-	defer tick.Stop()
 	if m.config.RPC == nil { // otherwise it does not know the other nodes yet
 		m.poll(ctx)
 	}
 	for {
 		select {
-		case <-tick.C:
+		case <-tick.After(m.config.Poll):
 			m.askPeers(ctx)
 			m.poll(ctx)
 		case <-ctx.Done():

@@ -15,6 +15,7 @@ import (
 	"kmsgateway/bootstrap/admin"
 	"kmsgateway/bootstrap/console"
 	"kmsgateway/messages"
+	"kmsgateway/messages/tick"
 )
 
 const (
@@ -80,11 +81,9 @@ func Start(config Config) *Console {
 	c.newest.Store(&revision{})
 	c.ctx, c.stop = context.WithCancel(context.Background())
 	c.work.Go(func() {
-		ticker := time.NewTicker(lookEvery)
-		defer ticker.Stop()
 		for c.look(); ; c.look() {
 			select {
-			case <-ticker.C:
+			case <-tick.After(lookEvery):
 			case <-c.ctx.Done():
 				return
 			}
