@@ -10,7 +10,6 @@ import (
 	"runtime/debug"
 	"strings"
 	"syscall"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -118,7 +117,7 @@ func warn(cmd *cobra.Command, err error) {
 }
 
 func systemEnv(cpus *processors.Limiter) bootstrap.Env {
-	return bootstrap.Env{Clock: time.Now, Rand: rand.Reader, Log: os.Stderr, Relay: tellWaiting,
+	return bootstrap.Env{Clock: processClock(), Rand: rand.Reader, Log: os.Stderr, Relay: tellWaiting,
 		Queued: cpus.Queued, Version: version()}
 }
 
