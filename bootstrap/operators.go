@@ -3,7 +3,9 @@ package bootstrap
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
+	"strings"
 	"time"
 
 	"kmsgateway/actors/ceremony"
@@ -207,4 +209,52 @@ func (o partyOperator) Keys(context.Context) (admin.Keys, error) {
 // Request implements admin.Process.
 func (o partyOperator) Request(_ context.Context, id string) (admin.Timeline, error) {
 	return o.timeline.Request(id)
+}
+
+// Request implements admin.Process.
+func (o nodeOperator) Request(ctx context.Context, id string) (admin.Timeline, error) {
+	found, err := o.gather(ctx, id)
+	if waiting, is := o.waiting(id); is && errors.Is(err, admin.ErrNotFound) {
+		return waiting, nil
+	}
+	failed := slices.ContainsFunc(found.Events, func(e admin.Event) bool {
+		return e.Stage == string(messages.FactCallbackFailed)
+	})
+	if request, parseErr := messages.ParseRequestID(found.Request); failed && parseErr == nil {
+		found.Callback = o.callbackOf(ctx, request)
+	}
+	return found, err
+}
+
+// waiting looks up a request by its whole digest in the ledger. One that is not due has no history.
+func (o nodeOperator) waiting(digest string) (found admin.Timeline, is bool) {
+	id := messages.RequestID{Chain: messages.ChainID(o.node.cfg.Chain.ID)}
+	if id.Digest.UnmarshalText([]byte(strings.ToLower(digest))) != nil {
+		return found, false
+	}
+	row, open, _, _ := o.node.core.ledger.Row(id)
+	found.Request, found.State = id.String(), admin.StateOpen
+	found.Asked = []string{o.node.cfg.Node.Name}
+	found.Stage = "due at " + time.Unix(int64(row.DueAt), 0).UTC().Format(time.RFC3339)
+	return found, open
+}
+
+// callbackOf says how a failed callback would end now; nothing if that cannot be read.
+func (o nodeOperator) callbackOf(ctx context.Context, request messages.RequestID) admin.Callback {
+	if request.Number > 0 {
+		now, _ := o.node.public.Of(ctx, request.Number) // zero after an error
+		return now.Callback
+	}
+	if failure, err := o.node.chain.AlarmFailure(ctx, request.Digest); err == nil && failure != nil {
+		return progress.Callback(failure)
+	}
+	return admin.Callback{}
+}
+
+// gather returns what the cluster's nodes remember of a request.
+func (o nodeOperator) gather(ctx context.Context, id string) (admin.Timeline, error) {
+	if o.node.network == nil {
+		return o.timeline.Request(id)
+	}
+	return o.timeline.Gather(ctx, o.node.network.RPC(), o.node.core.others(), id)
 }

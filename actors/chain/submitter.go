@@ -148,13 +148,7 @@ type (
 func (a *submitterActor) Receive(ctx actor.Context) {
 	switch msg := ctx.Message().(type) {
 	case *actor.Started:
-		a.workers, a.outbox = newWorkers(ctx), newOutbox()
-		a.underpriced = map[messages.RequestID]messages.Settle{}
-		a.monitor = newTxMonitor(a.submitter.config)
-		a.callbacks.pause = a.submitter.config.Rebroadcast
-		a.checkJournal()
-		a.findCallbacks()
-		a.checkDue()
+		a.start(ctx)
 	case messages.Settle:
 		a.onSettle(msg)
 	case actors.PostEntries:
@@ -217,6 +211,16 @@ func (a *submitterActor) Receive(ctx actor.Context) {
 			a.workers.stop()
 		}
 	}
+}
+
+func (a *submitterActor) start(ctx actor.Context) {
+	a.workers, a.outbox = newWorkers(ctx), newOutbox()
+	a.underpriced = map[messages.RequestID]messages.Settle{}
+	a.monitor = newTxMonitor(a.submitter.config)
+	a.callbacks.pause = a.submitter.config.Rebroadcast
+	a.checkJournal()
+	a.findCallbacks()
+	a.checkDue()
 }
 
 func (a *submitterActor) onJournalChecked(result journalChecked) {

@@ -43,6 +43,9 @@ var defects = []defect{
 		"after(attempt uint32, rand *rand.Rand) time.Duration {", "if PLANTED { return 2 * time.Minute };")}},
 	{"party-decrypts-a-second-sum", 11, "late-ballots.yaml", []edit{after("actors/party/sum.go",
 		"err := s.journal.Attest(id, now)", "\nif PLANTED { return nil }")}},
+	{"alarm-is-called-early", 12, "alarms.yaml", []edit{
+		after("actors/chain/chaintest/alarms.go", "verifyCall(settle messages.Settle, time uint64) error {", "if PLANTED { return nil };"),
+		after("cluster/ledger/state/admit.go", "max(s.time, e.Time)", "\nif PLANTED { s.time = e.Time + 5 }")}},
 	{"snapshot-folder-is-not-synced", 0, "power-loss", []edit{after("cluster/ledger/store.go",
 		") (raft.SnapshotSink, error) {", "if PLANTED { s.sync = func(string) error { return nil } };")}},
 }
