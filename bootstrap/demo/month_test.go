@@ -62,6 +62,7 @@ func TestMonth(t *testing.T) {
 		t.Fatal("want DAYS of 2 or more, and a RATE above 0")
 	}
 	defer debug.SetGCPercent(debug.SetGCPercent(25)) // the chain takes gigabytes
+	t.Setenv("GOGC", "")                             // nodes and parties collect as services do
 	ctx := t.Context()
 	m := startMonth(ctx, t)
 	perStep := max(int(*monthRate*24*60/stepsADay), 1)
