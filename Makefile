@@ -126,6 +126,7 @@ repeats: ## 100 seeds of the simulator repeat and 50 differ; its runtime with th
 	$(VERIFYING) -run 'Repeat|Differ' ./simulations/overlay
 
 defects: ## a defect is planted for each invariant, found within 50 seeds, and shrunk
+	.ci/go with $(MAKE) sim-bin # compiles most of what the test builds
 	$(VERIFYING) -run Defects ./simulations/overlay
 
 nocgo: $(MODULES) with-chromium ## all Go tests without cgo

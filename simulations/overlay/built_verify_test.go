@@ -84,14 +84,17 @@ func simulate(t *testing.T, program, variable, scenario string, seed int, out st
 // times.
 func TestHundredSeedsRepeat(t *testing.T) {
 	t.Parallel()
-	program, out := filepath.Join(built, "gateway-sim"), t.TempDir()
+	program := filepath.Join(built, "gateway-sim")
 	files, _ := filepath.Glob("../scenario/builtin/*.yaml")
 	for seed := range 100 {
-		scenario := files[seed%len(files)]
-		first, second := simulate(t, program, "GOGC=400", scenario, seed, out), simulate(t, program, "GOGC=150", scenario, seed, out)
-		if first.TraceHash == "" || first.TraceHash != second.TraceHash {
-			t.Errorf("%s, seed %d: %+v, then %+v", scenario, seed, first, second)
-		}
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			t.Parallel()
+			scenario, out := files[seed%len(files)], t.TempDir()
+			first, second := simulate(t, program, "GOGC=400", scenario, seed, out), simulate(t, program, "GOGC=150", scenario, seed, out)
+			if first.TraceHash == "" || first.TraceHash != second.TraceHash {
+				t.Errorf("%s, seed %d: %+v, then %+v", scenario, seed, first, second)
+			}
+		})
 	}
 }
 

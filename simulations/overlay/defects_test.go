@@ -37,7 +37,7 @@ var defects = []defect{
 			stale := all[1]; stale.Result = all[0].Result; return []messages.KeyInfo{all[0], stale} };`)}},
 	{"disk-confirms-before-it-writes", 7, "crashes.yaml", []edit{after("simulations/simulator/disk.go", "\tclose(d.crashed)",
 		"\nif _, last := d.bounds(); PLANTED && last > 12 { for i := range uint64(4) { delete(d.logs, last-i) } }")}},
-	{"broadcast-before-the-journal", 8, "crashes.yaml", []edit{after(submitter, "\tids := idsOf(draft.Settles)",
+	{"broadcast-before-the-journal", 8, "full-disks.yaml", []edit{after(submitter, "\tids := idsOf(draft.Settles)",
 		"\nif PLANTED { _ = b.TxSender.Broadcast(ctx, tx.Tx) }")}},
 	{"retry-after-minutes", 10, "crashes.yaml", []edit{after("actors/dispatch/scheduler.go",
 		"after(attempt uint32, rand *rand.Rand) time.Duration {", "if PLANTED { return 2 * time.Minute };")}},
