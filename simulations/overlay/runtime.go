@@ -9,7 +9,7 @@ var replayFile []byte
 
 // runtimeEdits make a synctest bubble deterministic. Files are relative to GOROOT/src.
 func runtimeEdits() []edit {
-	const source = "runtime_rand runtime.rand\n"
+	const source, context = "runtime_rand runtime.rand\n", "context/context.go"
 	return []edit{
 		after("runtime/proc.go", "func runqput(pp *p, gp *g, next bool) {",
 			"if replayPut(gp) { return }"),
@@ -36,6 +36,14 @@ func runtimeEdits() []edit {
 		{"os/tempfile.go", source, "runtime_rand runtime.threadRand\n"},
 		{"math/rand/rand.go", source, "runtime_rand runtime.replayNumber\n"},
 		{"math/rand/v2/rand.go", source, "runtime_rand runtime.replayNumber\n"},
+
+		// A context cancels its children in the order of a map of pointers, which addresses decide.
+		after(context, "\t\"errors\"\n", "\"maps\"; \"slices\"\n"),
+		{context, "children map[canceler]struct{}", "added int; children map[canceler]int"},
+		{context, "make(map[canceler]struct{})", "make(map[canceler]int)"},
+		{context, "p.children[child] = struct{}{}", "p.added++; p.children[child] = p.added"},
+		{context, "for child := range c.children {", "for _, child := range slices.SortedFunc(" +
+			"maps.Keys(c.children), func(a, b canceler) int { return c.children[a] - c.children[b] }) {"},
 
 		// The simulator sees each sync of a file or folder, and so knows what a power loss keeps.
 		after("syscall/syscall_linux.go", "\t\"unsafe\"\n)\n", "var SyncHook func(fd int) Errno\n"),
