@@ -2,10 +2,24 @@
 
 package main
 
-import "runtime"
+import (
+	"math"
+	"runtime"
+	"runtime/debug"
+)
 
 // deterministic tells whether simulations/overlay has built this program.
 const deterministic = true
 
+// collectAbove is the memory of a run above which garbage is collected, in bytes, unless GOMEMLIMIT
+// sets another limit. In rare cases a collection changes the order of events.
+const collectAbove = 1 << 30
+
 // seedBubble makes the next bubble repeat exactly. The overlay adds the function to Go's runtime.
-func seedBubble(seed uint64) { runtime.SeedBubble(seed) }
+func seedBubble(seed uint64) {
+	debug.SetGCPercent(-1)
+	if debug.SetMemoryLimit(-1) == math.MaxInt64 {
+		debug.SetMemoryLimit(collectAbove)
+	}
+	runtime.SeedBubble(seed)
+}

@@ -81,7 +81,7 @@ func simulate(t *testing.T, program, variable, scenario string, seed int, out st
 }
 
 // TestHundredSeedsRepeat spreads them over all scenarios. The second run collects garbage at other
-// times.
+// times before it begins, and so has other addresses.
 func TestHundredSeedsRepeat(t *testing.T) {
 	t.Parallel()
 	program := filepath.Join(built, "gateway-sim")
