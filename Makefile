@@ -180,7 +180,7 @@ month: ## DAYS (30) of RATE (10) requests a minute within an hour: how disk, mem
 bench: ## all benchmarks; networks of 1, 3 and 5 nodes; a result's cost beside SSV, charon and drand
 	go test -run '^$$' -bench . -benchmem ./{crypto,messages,actors,cluster}/...
 	go test -tags placement -run '^$$' -bench . .tools/placement/*.go
-	$(VERIFYING) -timeout 30m -run 'NodesCompared|TimeKeysMeasured|ConsoleCost|ScrapeCost' ./bootstrap/demo
+	$(VERIFYING) -timeout 30m -run 'NodesCompared|TimeKeysMeasured|ConsoleCost|ScrapeCost|NumberLatency' ./bootstrap/demo
 	for t in '2 -parties 3' '9 -parties 13'; do go -C .tools/peers run . -threshold $$t; done
 
 generate: $(MODULES) ## write the generated files: protobuf, ABI, bindings, vectors
@@ -189,7 +189,7 @@ generate: $(MODULES) ## write the generated files: protobuf, ABI, bindings, vect
 	cd $(CONTRACTS) && node build.js && node test/vectors.mjs && node reference.mjs
 	go run .tools/bindgen/main.go
 
-GENERATED := git ls-files --cached --others --exclude-standard -- '*.pb.go' \
+GENERATED := git ls-files --cached --others --exclude-standard -- '*.pb.go' crypto/vetkd/testdata/numbers.json \
 	$(CONTRACTS)/{LICENSE,artifacts,client/errors.mjs,bindings.go,test/Vectors.sol,src/testing/G2Lines.sol} \
 	$(CONTRACTS)/docs/{functions,react,errors}.md | xargs sha256sum
 drift: ## fail if make generate changes a generated file

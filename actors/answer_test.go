@@ -14,8 +14,8 @@ import (
 // type. Parties and nodes of different versions run together, so the signed bytes must not change.
 func TestEvidenceOfAnEarlierVersionVerifies(t *testing.T) {
 	gateway, app := messages.Address{0x6a}, messages.Address{0xa9}
-	inputs := []messages.InputHint{{App: app, Salt: messages.Hash{1}},
-		{App: app, Salt: messages.Hash{2}}}
+	inputs := []messages.InputHint{{App: app, Salt: messages.Hash{1}, RestHash: messages.Hash{3}},
+		{App: app, Salt: messages.Hash{2}, RestHash: messages.Hash{3}}}
 	outcomes := messages.Hash{0x88, 0x68, 0x5c, 0xf3, 0x08, 0x06, 0x9b, 0x16, 0x59, 0x85, 0x4b, 0x51,
 		0x59, 0x02, 0xf5, 0xc7, 0xc5, 0x71, 0xb4, 0x69, 0x54, 0xfe, 0x14, 0xe3, 0xfd, 0x54, 0xb2, 0x49,
 		0xcb, 0xb7, 0xcc, 0xc7}

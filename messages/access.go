@@ -15,6 +15,9 @@ const (
 	accessDelegationExpired
 	AccessDenied
 	AccessPaused
+
+	// AccessNoRules is AccessNotDelegated from a registry that was deployed before apps had rules.
+	AccessNoRules Access = 0xff
 )
 
 // String describes the result to a user.
@@ -30,6 +33,9 @@ func (a Access) String() string {
 		return "the reader's grant has expired"
 	case AccessNotDelegated:
 		return "the delegator lets the reader read nothing of this app"
+	case AccessNoRules:
+		return "the delegator has delegated nothing, and this gateway was deployed before rules, so " +
+			"it does not ask the mayRead of an app: use a new deployment"
 	case accessDelegationExpired:
 		return "the delegation has expired"
 	case AccessDenied:

@@ -10,6 +10,12 @@ const (
 	MaxCiphertext  = CiphertextHead + MaxPlaintext
 )
 
+// IsCiphertextSize reports whether the contract registers a handle with so many bytes. That of a
+// random number has no bytes.
+func IsCiphertextSize(size int) bool {
+	return size == 0 || size >= CiphertextHead && size <= MaxCiphertext
+}
+
 // Proof is the evidence that a settlement must contain; see "Opening" in crypto/DESIGN.md.
 type Proof uint8
 
@@ -179,8 +185,8 @@ type HandleOutcome struct {
 	InputID   Hash
 	Seed      [32]byte // public once the request is settled
 	Plaintext []byte
-	C1        [96]byte // compressed G2 point of the ciphertext
-	RestHash  Hash     // keccak256(c2 || c3)
+	C1        [96]byte // compressed G2 point of the ciphertext; of a number, its signature
+	RestHash  Hash     // keccak256(c2 || c3); zero for a number
 }
 
 // PartyInfo is what a node knows of one KMS party.

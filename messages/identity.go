@@ -12,7 +12,7 @@ import (
 const (
 	HashSize     = 32
 	AddressSize  = 20
-	SelectorSize = 4
+	selectorSize = 4
 )
 
 // Hash is a 32-byte digest: keccak-256 of data on the chain, else SHA-256.
@@ -22,7 +22,7 @@ type Hash [HashSize]byte
 type Address [AddressSize]byte
 
 // Selector is the first four bytes of the keccak-256 of a Solidity function signature.
-type Selector [SelectorSize]byte
+type Selector [selectorSize]byte
 
 // ChainID is the EVM chain id (EIP-155).
 type ChainID uint64

@@ -74,7 +74,7 @@ func TestIdentitiesAreHexOfTheirLength(t *testing.T) {
 	}{
 		{"hash", messages.HashSize, func() text { return new(messages.Hash) }},
 		{"address", messages.AddressSize, func() text { return new(messages.Address) }},
-		{"selector", messages.SelectorSize, func() text { return new(messages.Selector) }},
+		{"selector", len(messages.Selector{}), func() text { return new(messages.Selector) }},
 		{"handle", messages.HashSize, func() text { return new(messages.Handle) }},
 		{"key id", messages.HashSize, func() text { return new(messages.KeyID) }},
 	} {

@@ -6,9 +6,9 @@ import (
 	"io"
 	"slices"
 
+	"kmsgateway/actors"
 	"kmsgateway/crypto/bls"
 	"kmsgateway/crypto/threshold"
-	"kmsgateway/crypto/vetkd"
 	"kmsgateway/messages"
 )
 
@@ -26,7 +26,7 @@ var errInvalidRequest = errors.New("invalid request")
 // open handles a Combine optimistically. For each input it combines the shares, checks that the sum
 // is in the subgroup, and decrypts. A ciphertext that opens proves its key, so this path needs no
 // verification, no derived key and no hash of the identity. unverified lists the inputs that did
-// not open; only a verified key shows whose fault that is.
+// not open, which only a verified key can decide.
 func (a combiner) open(req messages.Combine) (opened messages.Opened, unverified []int, err error) {
 	signers, opened, err := a.prepare(req)
 	if err != nil {
@@ -41,7 +41,7 @@ func (a combiner) open(req messages.Combine) (opened messages.Opened, unverified
 		if len(malformed) == 0 {
 			key, err = signers.coefficients.Combine(shares)
 		}
-		if len(malformed) > 0 || err != nil || !decrypt(&opened.Outcomes[i], key, in.Ciphertext) {
+		if len(malformed) > 0 || err != nil || !decrypts(&opened.Outcomes[i], key, in.Ciphertext) {
 			unverified = append(unverified, i)
 			continue
 		}
@@ -63,38 +63,18 @@ func (a combiner) prepare(req messages.Combine) (
 	opened = messages.Opened{Request: req.Request, Keys: make([][48]byte, len(req.Inputs)),
 		Outcomes: make([]messages.HandleOutcome, len(req.Inputs))}
 	for i, in := range req.Inputs {
-		if opened.Outcomes[i], err = newOutcome(in); err != nil {
-			return signers, opened, fmt.Errorf("handle %s: %w", in.Hint.Handle, err)
+		if !messages.IsCiphertextSize(len(in.Ciphertext)) {
+			return signers, opened, fmt.Errorf("%w: handle %s: ciphertext of %d bytes",
+				errInvalidRequest, in.Hint.Handle, len(in.Ciphertext))
 		}
+		opened.Outcomes[i] = messages.HandleOutcome{Handle: in.Hint.Handle, InputID: in.InputID}
 	}
 	return signers, opened, nil
 }
 
-// newOutcome returns the outcome of a ciphertext that does not open.
-func newOutcome(in messages.CombineInput) (messages.HandleOutcome, error) {
-	const c1From, c1To = messages.CiphertextHead - vetkd.SeedSize - bls.PublicKeySize,
-		messages.CiphertextHead - vetkd.SeedSize
-	outcome := messages.HandleOutcome{Handle: in.Hint.Handle, InputID: in.InputID,
-		Status: messages.StatusMalformed}
-	if len(in.Ciphertext) < messages.CiphertextHead ||
-		len(in.Ciphertext) > messages.MaxCiphertext {
-		return outcome, fmt.Errorf("%w: ciphertext of %d bytes", errInvalidRequest, len(in.Ciphertext))
-	}
-	outcome.C1 = [bls.PublicKeySize]byte(in.Ciphertext[c1From:c1To])
-	outcome.RestHash = vetkd.Keccak256(in.Ciphertext[c1To:])
-	return outcome, nil
-}
-
-// decrypt decrypts the ciphertext and writes seed and plaintext to the outcome. It returns false if
-// the ciphertext does not open.
-func decrypt(outcome *messages.HandleOutcome, key bls.Signature, ciphertext []byte) bool {
-	opening, err := vetkd.DecryptBytes(key, ciphertext)
-	if err != nil {
-		return false
-	}
-	outcome.Status = messages.StatusOpened
-	outcome.Seed, outcome.Plaintext = opening.Seed(), opening.Plaintext()
-	return true
+// decrypts reports whether the ciphertext opens with the key, and then writes the outcome.
+func decrypts(outcome *messages.HandleOutcome, key bls.Signature, ciphertext []byte) bool {
+	return actors.Decrypt(outcome, key, ciphertext) == nil && outcome.Status == messages.StatusOpened
 }
 
 // quorum is t parties that signed. All arithmetic is on the numbers of their shares; only messages

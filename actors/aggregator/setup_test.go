@@ -218,7 +218,8 @@ func (s *testAggregator) combine(parties []messages.PartyIndex,
 		Parties: parties}
 	for i, c := range inputs {
 		in := messages.CombineInput{InputID: c.id, Ciphertext: c.raw,
-			Hint: messages.InputHint{Handle: messages.Handle{byte(i + 1)}, App: c.app}}
+			Hint: messages.InputHint{Handle: messages.Handle{byte(i + 1)}, App: c.app,
+				RestHash: vetkd.Keccak256(c.raw)}}
 		for _, p := range parties {
 			in.Shares = append(in.Shares,
 				s.share(s.derived(vetkd.PurposeDecrypt, c.app), p, c.id))

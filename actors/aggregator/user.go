@@ -3,9 +3,9 @@ package aggregator
 import (
 	"fmt"
 
+	"kmsgateway/actors"
 	"kmsgateway/crypto/bls"
 	"kmsgateway/crypto/threshold"
-	"kmsgateway/crypto/vetkd"
 	"kmsgateway/messages"
 )
 
@@ -56,7 +56,8 @@ func (a combiner) combineSealedInput(
 		}
 		shares = append(shares, threshold.EncryptedShare{Index: index, Key: sealed})
 	}
-	d, err := a.derive.Derive(req.Key.Master, vetkd.PurposeDecrypt, req.Request.Chain, in.Hint.App)
+	purpose, contract := actors.SignerOf(a.gateway, in.Hint)
+	d, err := a.derive.Derive(req.Key.Master, purpose, req.Request.Chain, contract)
 	if err != nil {
 		return key, nil, fmt.Errorf("derive the app's key: %w", err)
 	}

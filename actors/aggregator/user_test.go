@@ -21,7 +21,7 @@ func userRequest(s *testAggregator, to bls.TransportKey) (messages.CombineUser, 
 	var keys []vetkd.Derived
 	for i := range 2 {
 		in := messages.CombineUserInput{InputID: messages.Hash{byte(i), 5}}
-		in.Hint.App = messages.Address{byte(i), 9}
+		in.Hint.App, in.Hint.RestHash = messages.Address{byte(i), 9}, messages.Hash{1}
 		derived, err := plainDeriver{}.Derive(s.key.Master, vetkd.PurposeDecrypt, chain, in.Hint.App)
 		if err != nil {
 			s.t.Fatal(err)

@@ -3,14 +3,14 @@ package chain
 import (
 	"fmt"
 
-	"kmsgateway/crypto/vetkd"
+	"kmsgateway/actors"
 	"kmsgateway/messages"
 )
 
 // Gas for the outcomes of a request.
 const (
 	gasOpening        = 40_000  // per opening: precompile, hashing, calldata of the fixed part
-	gasAttestation    = 180_000 // one pairing check and the hash to the curve
+	gasSignature      = 180_000 // one pairing check and the hash to the curve
 	chargedSettlement = 70_000  // as in the contract's estimateFee
 )
 
@@ -23,10 +23,7 @@ var decryption = terms{
 		for _, outcome := range settle.Outcomes {
 			gas += gasOpening + gasByte*uint64(len(outcome.Plaintext))
 		}
-		if settle.Attestation != nil {
-			gas += gasAttestation
-		}
-		return gas
+		return gas + gasSignature*uint64(len(proofsOf(settle)))
 	},
 	size: func(settle messages.Settle) (size int) {
 		for _, outcome := range settle.Outcomes {
@@ -56,7 +53,7 @@ func checkSettlement(settle messages.Settle) error {
 		}
 		switch outcome.Status {
 		case messages.StatusOpened:
-			if !opens(request.Key, outcome) {
+			if !actors.Opens(request.Key, outcome) {
 				return settlementError(request, messages.CodeOutcomeMismatch,
 					"opening does not match "+outcome.Handle.String())
 			}
@@ -70,21 +67,6 @@ func checkSettlement(settle messages.Settle) error {
 		}
 	}
 	return nil
-}
-
-// opens checks seed and plaintext against c1, and c1 and the other fields against the handle.
-func opens(key messages.KeyID, outcome messages.HandleOutcome) bool {
-	length := len(outcome.Plaintext)
-	if length > messages.MaxPlaintext {
-		return false
-	}
-	handle := vetkd.HandleOfParts(outcome.InputID, key,
-		vetkd.Keccak256(outcome.C1[:]), outcome.RestHash, uint64(length))
-	if handle != outcome.Handle {
-		return false
-	}
-	opening, err := vetkd.NewOpening(outcome.Seed[:], outcome.Plaintext)
-	return err == nil && opening.Check(outcome.C1, length)
 }
 
 func settlementError(request messages.Requested, code messages.Code, detail string) error {

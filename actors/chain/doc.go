@@ -21,7 +21,7 @@
 //	price.go              pure: gas prices, replacement prices, underpriced requests
 //	data_fee.go           pure: what layer twos charge for a transaction's bytes
 //	check_opening.go      pure: the contract's checks of openings, made before signing
-//	check_attestation.go  the same for attestations, verified in batches
+//	check_signatures.go   the same for attestations and numbers, verified in batches
 //	head_watcher.go       polls the latest block
 //	worker.go             goroutines and timers of an actor
 //	port.go               interfaces to the chain (Source, TxSender) and the ledger (cursor, journal)

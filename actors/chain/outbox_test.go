@@ -19,7 +19,7 @@ func waiting(number uint64, plaintext int, callback uint32) messages.Settle {
 			Log:     messages.LogRef{Block: messages.BlockRef{Number: messages.Height(number)}},
 		},
 		Outcomes: []messages.HandleOutcome{{Status: messages.StatusOpened,
-			Plaintext: make([]byte, plaintext)}},
+			Plaintext: make([]byte, plaintext), RestHash: messages.Hash{1}}},
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math/big"
 
+	"kmsgateway/actors"
 	"kmsgateway/crypto/dkg"
 	"kmsgateway/messages"
 )
@@ -86,6 +87,7 @@ const (
 	chargedHandle = 45_000
 	chargedQuorum = 150_000
 	chargedByte   = 25
+	chargedProof  = 115_000 // for a signature in an outcome
 )
 
 // checkFee returns an UNDERPRICED error if the fee held by the contract does not cover the gas that
@@ -100,6 +102,7 @@ func checkFee(settle messages.Settle, onChain RequestState, state ChainState) er
 	for _, outcome := range settle.Outcomes {
 		gas += chargedHandle + chargedByte*uint64(len(outcome.Plaintext))
 	}
+	gas += chargedProof * uint64(len(actors.ProofsOf(settle.Outcomes)))
 	if options.Proof == messages.ProofQuorum {
 		gas += chargedQuorum
 	}

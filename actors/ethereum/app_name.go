@@ -23,20 +23,22 @@ const (
 func (c *Client) NameOf(
 	ctx context.Context, app messages.Address, at messages.BlockRef,
 ) (string, error) {
-	output, err := c.evaluate(ctx, callMessage{Gas: nameCallGas, Data: nameCheck(app)}, at)
+	output, err := c.tryView(ctx, app, []byte{0x06, 0xfd, 0xde, 0x03}, at) // name()
 	if err != nil {
 		return "", toGatewayError("read the app's name", err)
 	}
 	return decodeName(output), nil
 }
 
-// nameCheck returns the init code of a contract that is never deployed. The code calls name() and
-// returns the size of the app's output, 0 after a failure, and its first nameWords words. See
-// signatureCheck for the reason.
-func nameCheck(app messages.Address) []byte {
-	return slices.Concat(
+// tryView calls a function without arguments that a contract may lack. It returns the size of the
+// output, 0 after a failure, and its first nameWords words. The call is made by the init code of a
+// contract that is never deployed; see signatureCheck for the reason.
+func (c *Client) tryView(
+	ctx context.Context, app messages.Address, selector []byte, at messages.BlockRef,
+) ([]byte, error) {
+	code := slices.Concat(
 		// MSTORE(0, selector << 224)
-		[]byte{0x63, 0x06, 0xfd, 0xde, 0x03, 0x60, 224, 0x1b, 0x5f, 0x52},
+		[]byte{0x63}, selector, []byte{0x60, 224, 0x1b, 0x5f, 0x52},
 		// STATICCALL(nameGas, app, 0, 4, 32, 32*nameWords)
 		[]byte{0x60, 32 * nameWords, 0x60, 32, 0x60, 4, 0x5f, 0x73}, app[:],
 		push2(nameGas), []byte{0xfa},
@@ -44,9 +46,10 @@ func nameCheck(app messages.Address) []byte {
 		[]byte{0x3d, 0x02, 0x5f, 0x52},
 		// RETURN(0, 32+32*nameWords)
 		[]byte{0x60, 32 + 32*nameWords, 0x5f, 0xf3})
+	return c.evaluate(ctx, callMessage{Gas: nameCallGas, Data: code}, at)
 }
 
-// decodeName reads the output of nameCheck.
+// decodeName reads the output of tryView.
 func decodeName(output []byte) string {
 	if len(output) != (1+nameWords)*wordSize {
 		return ""

@@ -191,7 +191,7 @@ func (c *Client) registered(log endpoint.Log, handle messages.Handle) (
 	if err != nil {
 		return messages.Registered{}, false, fmt.Errorf("decode a registration: %w", err)
 	}
-	if n := len(raw.Ciphertext); n < messages.CiphertextHead || n > messages.MaxCiphertext {
+	if n := len(raw.Ciphertext); !messages.IsCiphertextSize(n) {
 		return messages.Registered{}, false, fmt.Errorf("decode a registration: %d bytes", n)
 	}
 	return messages.Registered{

@@ -55,10 +55,8 @@ func TestRegistrationIsFoundWhereContractsSeeOtherBlockNumbers(t *testing.T) {
 		Key: messages.KeyID{4}, Ciphertext: append([]byte("IC IBE\x00\x01"), bytes.Repeat([]byte{5}, 128+32)...)}
 	id := vetkd.Input{ChainID: uint64(chainID), Gateway: vetkd.Address(stubGateway), App: vetkd.Address(want.App),
 		Owner: vetkd.Address(want.Owner), Salt: want.Salt}.ID()
-	handle, err := vetkd.HandleOfBytes(id, vetkd.KeyID(want.Key), want.Ciphertext)
-	if err != nil {
-		t.Fatal(err)
-	}
+	handle := vetkd.HandleOfParts(id, want.Key, vetkd.Keccak256(want.Ciphertext[8:104]),
+		vetkd.Keccak256(want.Ciphertext[104:]), 32)
 	want.Handle = messages.Handle(handle)
 	log := eventLog(t, "CiphertextRegistered", []common.Hash{common.Hash(handle),
 		common.BytesToHash(want.App[:]), common.BytesToHash(want.Owner[:])},

@@ -22,7 +22,7 @@ func TestGasLimitCoversEverySettlement(t *testing.T) {
 		requests, handles int
 		size              int
 		proof             messages.Proof
-		rejected          bool
+		rejected, numbers bool
 	}
 	for _, s := range []shape{
 		{name: "one, empty", requests: 1, handles: 1, proof: messages.ProofOpening},
@@ -34,10 +34,17 @@ func TestGasLimitCoversEverySettlement(t *testing.T) {
 		{name: "attested", requests: 1, handles: 1, size: 32, proof: messages.ProofQuorum},
 		{name: "attested together", requests: 12, handles: 2, size: 256, proof: messages.ProofQuorum},
 		{name: "rejected", requests: 1, handles: 1, proof: messages.ProofOpening, rejected: true},
+		{name: "a number", requests: 1, handles: 1, proof: messages.ProofOpening, numbers: true},
+		{name: "sixteen numbers", requests: 1, handles: 16, proof: messages.ProofQuorum, numbers: true},
 	} {
 		var batch []messages.Settle
 		callbacks := uint64(0)
-		handles := d.registerInputs(s.requests*s.handles, s.size)
+		var handles []messages.Handle
+		if s.numbers {
+			handles = d.drawNumbers(client, s.requests*s.handles)
+		} else {
+			handles = d.registerInputs(s.requests*s.handles, s.size)
+		}
 		for i := range s.requests {
 			d.request(s.proof, handles[i*s.handles:(i+1)*s.handles]...)
 		}

@@ -2,6 +2,7 @@ package ethereum
 
 import (
 	"context"
+	"slices"
 
 	"github.com/ethereum/go-ethereum/common"
 
@@ -71,5 +72,27 @@ func (c *Client) UserAccess(
 	for i, one := range raw.Access {
 		access.Handles[i] = messages.Access(one)
 	}
+	if slices.Contains(access.Handles, messages.AccessNotDelegated) && c.predatesRules(ctx) {
+		for i, one := range access.Handles {
+			if one == messages.AccessNotDelegated {
+				access.Handles[i] = messages.AccessNoRules
+			}
+		}
+	}
 	return access, nil
+}
+
+// predatesRules reports whether the deployment is known to be of version 1, which has no function
+// version(). It only chooses the words of a refusal.
+func (c *Client) predatesRules(ctx context.Context) bool {
+	if known := c.isOld.Load(); known != nil {
+		return *known
+	}
+	output, err := c.tryView(ctx, c.gateway, c.contract.PackVersion(), messages.BlockRef{})
+	if err != nil || len(output) < wordSize {
+		return false
+	}
+	old := [wordSize]byte(output) == [wordSize]byte{}
+	c.isOld.Store(&old)
+	return old
 }

@@ -78,9 +78,9 @@ func (m *testParty) sign(f *fixture, message messages.SignShare) messages.Signed
 			out.Shares = append(out.Shares, make([]byte, 96))
 			continue
 		}
-		id := inputID(hint)
+		id := actors.IdentityOf(chain, gateway, hint)
 		share, err := vetkd.SignShare(f.random, m.secrets[message.Epoch],
-			f.derive(vetkd.PurposeDecrypt, hint.App), id[:])
+			f.derive(actors.SignerOf(gateway, hint)), id[:])
 		if err != nil {
 			f.t.Error(err)
 		}

@@ -55,5 +55,6 @@ func TestMessagesStayPrivate(t *testing.T) {
 	checkOwnerLearnsReaders(ctx, t, n)
 	checkSession(ctx, t, n)
 	checkRule(ctx, t, n)
+	checkNumbers(ctx, t, n)
 	checkAuditLogs(ctx, t, n)
 }

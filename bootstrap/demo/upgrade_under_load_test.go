@@ -3,6 +3,7 @@
 package demo
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -14,11 +15,19 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 	"testing"
 	"time"
 
+	"github.com/ethereum/go-ethereum"
+	"github.com/ethereum/go-ethereum/common"
+	"github.com/ethereum/go-ethereum/rpc"
+
+	"kmsgateway/bootstrap/api"
 	"kmsgateway/bootstrap/devnet"
 	"kmsgateway/bootstrap/upgrade"
+	"kmsgateway/messages"
+	"kmsgateway/messages/contracts"
 )
 
 // previousProgram names the variable with the path of the previous version, which make upgrade
@@ -57,12 +66,44 @@ func TestUpgradeAndBackUnderLoad(t *testing.T) {
 		}
 		if program == next {
 			network.allDescribeThemselves(ctx, t, next)
+			user.oldContractsRefuseWhatIsNew(ctx, t, network)
 		}
 	}
 	stop()
 	user.finish(ctx, t)
 	for _, line := range network.logLines(t, `"level":"ERROR"`) {
 		t.Errorf("an error is logged: %s", line)
+	}
+}
+
+// oldContractsRefuseWhatIsNew checks that an author is told why the contracts of the previous version,
+// which the new programs serve, have no random numbers and ask no rules.
+func (u *traffic) oldContractsRefuseWhatIsNew(ctx context.Context, t *testing.T, network testNetwork) {
+	t.Helper()
+	const reason = "use a new deployment"
+	for name, code := range map[string][]byte{
+		"a raffle": append(common.FromHex(contracts.RaffleMetaData.Bin),
+			contracts.NewRaffle().PackConstructor(u.gateway, u.key.Key, coins(1), 0)...),
+		"notes for members": append(common.FromHex(contracts.MemberNotesMetaData.Bin),
+			contracts.NewMemberNotes().PackConstructor(u.gateway, u.gateway)...),
+	} {
+		_, err := u.user.client.CallContract(ctx, ethereum.CallMsg{Data: code}, nil)
+		var reverted rpc.DataError
+		if !errors.As(err, &reverted) ||
+			!bytes.Contains(common.FromHex(fmt.Sprint(reverted.ErrorData())), []byte(reason)) {
+			t.Errorf("%s is deployed: %v", name, err)
+		}
+	}
+	reader := &inProcessNetwork{dappClient: *u.dappClient}
+	request := must(reader.newReadRequest(ctx, u.user, u.notes[0]))(t)
+	request.permit.Delegator = messages.Address(u.dappClient.notes)
+	body := must(reader.body(request, devnet.ChainID))(t)
+	err := retry(ctx, func() error {
+		return call(ctx, http.MethodPost, "http://"+network.OfRole(devnet.RoleNode)[0].HTTP+"/v1/user-decrypt",
+			body, &api.Admitted{})
+	})
+	if messages.CodeOf(err) != messages.CodeACLDenied || !strings.Contains(err.Error(), reason) {
+		t.Errorf("a read by the app's rule: %v", err)
 	}
 }
 

@@ -107,6 +107,9 @@ func verifyEvidence(e evidence.Evidence, certificate string) (provenFault, error
 		return found, err
 	}
 	found.Proven = true
+	if e.Sum == nil {
+		found.Purpose = e.PurposeOf(invalid).String()
+	}
 	found.App, found.Identity = e.Shares[invalid].App, e.Shares[invalid].Identity
 	return found, nil
 }

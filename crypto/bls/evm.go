@@ -37,6 +37,19 @@ func (h HashPoint) EVM() (out [EVMG1Size]byte) { return Signature{p: h.p}.EVM() 
 // EVM returns the point as the precompiles of EIP-2537 take it; infinity is all zeros.
 func (p Point) EVM() [EVMG1Size]byte { return Signature{p: p.p}.EVM() }
 
+// Uncompressed returns x and y, 48 bytes each. A contract pads them for the precompiles.
+func (s Signature) Uncompressed() [ShareSize]byte { return s.p.RawBytes() }
+
+// ParseUncompressed decodes what Uncompressed returns. ErrMalformed for infinity, and for a point
+// off the curve or outside the subgroup.
+func ParseUncompressed(b [ShareSize]byte) (Signature, error) {
+	p, err := decodeShare(b[:])
+	if err != nil || !p.IsInSubGroup() {
+		return Signature{}, ErrMalformed
+	}
+	return Signature{p: p}, nil
+}
+
 // ParseEVM decodes the 128 bytes of a point of G1 as the precompiles of EIP-2537 take it, infinity
 // included. ErrMalformed for any other length, and for a point off the curve or outside the
 // subgroup.

@@ -248,3 +248,23 @@ func TestDigestMatchesItsDefinition(t *testing.T) {
 		t.Error("the digest is of other bytes")
 	}
 }
+
+// An honest share of a random number is invalid for any other purpose, so the party signs that too.
+func TestAShareHasAPurposeOfItsOwn(t *testing.T) {
+	p, a := honest(t, bls.TransportKey{})
+	number := a
+	number.Purpose = vetkd.PurposeRandom
+	a.Shares[1].Purpose = vetkd.PurposeRandom
+	a.Shares[1].Value = p.share(t, number, a.Shares[1], bls.TransportKey{})
+	file := must[[]byte](t)(p.signed(a).Encode())
+	e := must[evidence.Evidence](t)(evidence.Decode(file))
+	if _, err := e.Verify(p.random); !errors.Is(err, evidence.ErrValid) {
+		t.Errorf("an honest answer: %v", err)
+	}
+	for _, purpose := range []vetkd.Purpose{0, vetkd.PurposeDecrypt, vetkd.PurposeAttest} {
+		e.Shares[1].Purpose = purpose
+		if _, err := e.Verify(p.random); !errors.Is(err, evidence.ErrUnsigned) {
+			t.Errorf("as a share for %s: %v", purpose, err)
+		}
+	}
+}

@@ -19,6 +19,9 @@ const formatSum = "kmsgateway/evidence/v3"
 // formatJoint is format if the signature is a joint one. Programs that know none refuse it.
 const formatJoint = "kmsgateway/evidence/v4"
 
+// formatMixed is format if a share has a purpose of its own.
+const formatMixed = "kmsgateway/evidence/v5"
+
 // MaxFile is the maximum size of an evidence file in bytes: 16 encrypted shares take a third of it.
 const MaxFile = 32 << 10
 
@@ -49,6 +52,7 @@ type entry struct {
 	App      hexText `json:"app"`
 	Identity hexText `json:"identity"`
 	Value    hexText `json:"share"`
+	Purpose  string  `json:"purpose,omitempty"`
 }
 
 // hexText is 0x and lower-case hex in JSON.
@@ -80,7 +84,11 @@ func (e Evidence) Encode() ([]byte, error) {
 		f.Format = formatJoint
 	}
 	for _, s := range e.Shares {
-		f.Shares = append(f.Shares, entry{App: s.App[:], Identity: s.Identity[:], Value: s.Value})
+		share := entry{App: s.App[:], Identity: s.Identity[:], Value: s.Value}
+		if s.Purpose != 0 {
+			f.Format, share.Purpose = formatMixed, s.Purpose.String()
+		}
+		f.Shares = append(f.Shares, share)
 	}
 	text, err := json.MarshalIndent(f, "", "  ")
 	return append(text, '\n'), err
@@ -93,24 +101,21 @@ func Decode(text []byte) (Evidence, error) {
 	if err := json.Unmarshal(text, &f); err != nil {
 		return Evidence{}, fmt.Errorf("%w: %w", ErrFile, err)
 	}
-	if f.Format != format && f.Format != formatSum && f.Format != formatJoint {
+	if f.Format != format && f.Format != formatSum && f.Format != formatJoint &&
+		f.Format != formatMixed {
 		return Evidence{}, fmt.Errorf("%w: format %q, want %q to %q", ErrFile, f.Format, format,
-			formatJoint)
+			formatMixed)
 	}
 	e := Evidence{Identity: []byte(f.Identity), Signature: f.Signature, Sum: f.Sum, Answer: Answer{
-		Party: f.Party, Epoch: f.Epoch, Chain: f.Chain, Number: f.Number}}
-	for _, purpose := range vetkd.Purposes() {
-		if purpose.String() == f.Purpose {
-			e.Purpose = purpose
-		}
-	}
+		Party: f.Party, Epoch: f.Epoch, Chain: f.Chain, Number: f.Number,
+		Purpose: purposeNamed(f.Purpose)}}
 	copy(e.KeyID[:], f.KeyID)
 	copy(e.Master[:], f.Master)
 	copy(e.Public[:], f.Public)
 	copy(e.Request[:], f.Request)
 	copy(e.To[:], f.To)
 	for _, s := range f.Shares {
-		share := Share{Value: s.Value}
+		share := Share{Value: s.Value, Purpose: purposeNamed(s.Purpose)}
 		copy(share.App[:], s.App)
 		copy(share.Identity[:], s.Identity)
 		e.Shares = append(e.Shares, share)
@@ -120,4 +125,14 @@ func Decode(text []byte) (Evidence, error) {
 		return Evidence{}, fmt.Errorf("%w: it was changed since it was written", ErrFile)
 	}
 	return e, nil
+}
+
+// purposeNamed returns the purpose with a name, or zero.
+func purposeNamed(name string) vetkd.Purpose {
+	for _, purpose := range vetkd.Purposes() {
+		if purpose.String() == name {
+			return purpose
+		}
+	}
+	return 0
 }

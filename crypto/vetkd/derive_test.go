@@ -12,7 +12,7 @@ import (
 )
 
 func TestPurposesAreTheClosedList(t *testing.T) {
-	want := []string{"kmsgateway/decrypt/v1", "kmsgateway/attest/v1", "kmsgateway/beacon/v1",
+	want := []string{"kmsgateway/decrypt/v1", "kmsgateway/attest/v1", "kmsgateway/random/v1",
 		"kmsgateway/canary/v1", "kmsgateway/epoch/v1", "kmsgateway/time/v1"}
 	got := vetkd.Purposes()
 	if len(got) != len(want) {

@@ -14,6 +14,7 @@
 //	Decrypt, Opening.Check       decryption, and the check of its result
 //	DecryptAndVerify             the key of an identity, from a key encrypted to one user
 //	Input.ID, HandleOf, Split    the identity and the handle of a registered ciphertext
+//	NumberID, Number             the identity of a random number, and its value
 //	Request, Outcomes, Attestation   what a quorum attests
 //
 // A party must derive the key and hash the identity itself. SignShare therefore takes a Derived,

@@ -7,8 +7,8 @@ const path = require('path');
 
 const CONTRACTS = [
   'AlarmContract', 'OpenAuction',
-  'GatewayContract', 'KMSRegistry', 'KeyLog', 'MemberNotes', 'PrivateMessage', 'SealedBidAuction', 'SecretBallot', 'SecretNote',
-  'TallyContract',
+  'GatewayContract', 'KMSRegistry', 'KeyLog', 'MemberNotes', 'PrivateMessage', 'Raffle', 'SealedBidAuction', 'SecretBallot',
+  'SecretNote', 'TallyContract',
 ];
 const CALLED = ['GatewayContract', 'KMSRegistry', 'TallyContract', 'GatewayClient', 'TallyClient', 'AlarmContract', 'AlarmClient'];
 

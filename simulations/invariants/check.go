@@ -63,6 +63,8 @@ func All() []Invariant {
 			"votes", noTotals, onlyTotalsDecrypted},
 		{12, "one call an alarm", "every alarm is called once, and not before its time", noCallTimes,
 			alarmsCalledOnce},
+		{13, "one number a handle", "every settlement of a random number has the one that the key " +
+			"gives its handle", nothing, oneNumber},
 	}
 }
 

@@ -76,6 +76,9 @@ func problemOf(h History, s Settlement) string {
 			attested = true
 			continue
 		}
+		if isNumber(outcome) {
+			continue // invariant 13
+		}
 		opening, err := vetkd.NewOpening(outcome.Seed[:], outcome.Plaintext)
 		if err != nil || !opening.Check(outcome.C1, s.Lengths[at]) {
 			return fmt.Sprintf("the opening of handle %s does not open its c1", outcome.Handle)
@@ -90,16 +93,9 @@ func problemOf(h History, s Settlement) string {
 // quorumSigned verifies the attestation under the key that the settlement names. It is false if the
 // run has no such key.
 func quorumSigned(h History, s Settlement) bool {
-	at := slices.IndexFunc(h.Keys, func(k messages.KeyInfo) bool { return k.Key == s.Key })
-	if at < 0 {
-		return false
-	}
-	master, err := bls.ParsePublicKey(h.Keys[at].Master[:])
-	if err != nil {
-		return false
-	}
+	master, known := h.master(s.Key)
 	signature, err := bls.ParseSignature(s.Attestation[:])
-	if err != nil {
+	if !known || err != nil {
 		return false
 	}
 	return vetkd.Attestation{
@@ -110,6 +106,16 @@ func quorumSigned(h History, s Settlement) bool {
 		KeyID:          s.Key,
 		OutcomesDigest: s.Digest(),
 	}.Verify(master, signature)
+}
+
+// master returns the master public key of a key, and whether the run has a valid one.
+func (h History) master(key messages.KeyID) (bls.PublicKey, bool) {
+	at := slices.IndexFunc(h.Keys, func(k messages.KeyInfo) bool { return k.Key == key })
+	if at < 0 {
+		return bls.PublicKey{}, false
+	}
+	master, err := bls.ParsePublicKey(h.Keys[at].Master[:])
+	return master, err == nil
 }
 
 // requestsCanonical checks invariant 5. It compares whole ids: after a reorg, the digest differs

@@ -36,7 +36,7 @@ func demoHistory(t *testing.T) History {
 	id := messages.RequestID{Chain: 1, Number: 1, Digest: messages.Hash{9}}
 	settlement := Settlement{Request: id, Key: key.Key, Proof: messages.ProofQuorum,
 		Outcomes: []messages.HandleOutcome{{Handle: messages.Handle{3}, Status: messages.StatusOpened,
-			Seed: seed, Plaintext: []byte("hello"), C1: ciphertext.C1()}},
+			Seed: seed, Plaintext: []byte("hello"), C1: ciphertext.C1(), RestHash: ciphertext.RestHash()}},
 		Lengths: []int{5}}
 	history := History{Keys: []messages.KeyInfo{key}, Gateway: messages.Address{2},
 		Facts:       []messages.Fact{{Name: messages.FactRequestAdmitted, Request: id}},

@@ -79,6 +79,7 @@ func descriptions() map[string]string {
 		"AlarmPlan.Count":      "calls that an app books at the start",
 		"AlarmPlan.Due":        "the time of the first alarm",
 		"AlarmPlan.Every":      "time between two alarms",
+		"Load.Numbers":         "every n-th request has a random number as its first handle; 0 for none",
 		"Load.Quorum":          "every n-th request needs a quorum's attestation; 0 for none",
 		"Draws.Arrivals":       "time between requests; its mean is load.every",
 		"Draws.Handles":        "ciphertexts of a request, 1 to 16; their mean is load.handles",

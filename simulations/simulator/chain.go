@@ -24,7 +24,7 @@ func (p ChainPlan) period() time.Duration { return cmp.Or(p.Period, time.Second)
 func newChain(plan ChainPlan, deployed *contract, name string) *chaintest.Chain {
 	return chaintest.NewChainWith(chaintest.Options{Name: name, Clock: time.Now,
 		BlockTime: plan.period(), Safe: cmp.Or(plan.Safe, 4), Finalized: cmp.Or(plan.Finalized, 8),
-		Attested: deployed.attested, Append: appendEntry})
+		Attested: deployed.attested, Proven: deployed.proven, Append: appendEntry})
 }
 
 // chainFault is a fault of the chain itself. The zero value means no fault.

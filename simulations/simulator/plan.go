@@ -73,6 +73,7 @@ type Load struct {
 	Every    time.Duration `yaml:"every" validate:"min=1ms,max=1h"`
 	Handles  int           `yaml:"handles" validate:"min=1,max=16"` // 0 means 1
 	Quorum   int           `yaml:"quorum" validate:"min=0,max=100000"`
+	Numbers  int           `yaml:"numbers" validate:"min=0,max=100000"`
 	Tallies  TallyPlan     `yaml:"tallies"`
 	Alarms   AlarmPlan     `yaml:"alarms"`
 }

@@ -30,7 +30,7 @@ func (s *simulation) submit(n, handles int) {
 		request.Options.Proof = messages.ProofQuorum
 	}
 	for i := range min(handles, len(s.handles)) {
-		request.Handles = append(request.Handles, s.handles[(n*handles+i)%len(s.handles)])
+		request.Handles = append(request.Handles, s.handleFor(n, i, handles))
 		request.RegisteredAt = append(request.RegisteredAt, deployed)
 	}
 	s.history.recordSubmitted(s.chain.Submit(request), time.Now())

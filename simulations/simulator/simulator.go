@@ -53,8 +53,9 @@ type simulation struct {
 	contract *contract
 	chain    *chaintest.Chain
 	handles  []messages.Handle
-	user     user             // owns the handles
-	key      messages.KeyInfo // in its first epoch
+	numbers  []messages.Handle // that the app has drawn
+	user     user              // owns the handles
+	key      messages.KeyInfo  // in its first epoch
 	derive   *bootstrap.Derivations
 	keyring  *membership.Keyring
 	history  *recorder
@@ -216,7 +217,7 @@ func (s *simulation) addHost(host string, region messages.Region) {
 	s.endpoints[host], _ = serveChain(s.network, endpointOf(host), s.chain, foreign)
 }
 
-// register encrypts and registers the ciphertexts that requests use.
+// register encrypts and registers the ciphertexts that requests use, and draws their numbers.
 func (s *simulation) register() error {
 	derived, err := vetkd.DerivePurpose(s.contract.master, vetkd.PurposeDecrypt,
 		vetkd.NewAppID(uint64(ChainID), app))
@@ -248,6 +249,7 @@ func (s *simulation) register() error {
 			Salt: salt, Key: s.key.Key, Ciphertext: sealed.Bytes()}
 		s.handles = append(s.handles, handle)
 	}
+	s.draw()
 	return nil
 }
 

@@ -61,7 +61,7 @@ func (s *simulation) submitPermits() {
 	ticks := time.NewTicker(max(s.plan.Load.Every, time.Nanosecond))
 	defer ticks.Stop()
 	for n := range s.plan.Permits {
-		p := s.user.permit(n, s.key.Key, s.handles[n%len(s.handles)], s.contract.address)
+		p := s.user.permit(n, s.key.Key, s.handleFor(n, 0, 1), s.contract.address)
 		for at := n; !s.admit(s.nodes[at%len(s.nodes)], p); at++ {
 			if s.ctx.Err() != nil {
 				return

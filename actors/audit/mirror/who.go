@@ -244,8 +244,8 @@ func (a Answers) identity() (id messages.Hash, point bls.HashPoint, err error) {
 	if err != nil {
 		return id, point, messages.MalformedField("key.masterPublicKey", err.Error())
 	}
-	derived, err := vetkd.DerivePurpose(master, vetkd.PurposeDecrypt,
-		vetkd.NewAppID(uint64(a.Chain), s.App))
+	purpose, contract := actors.SignerOf(a.Gateway, s)
+	derived, err := vetkd.DerivePurpose(master, purpose, vetkd.NewAppID(uint64(a.Chain), contract))
 	if err != nil {
 		return id, point, err
 	}

@@ -47,8 +47,9 @@ func TestReleasesForTwoDelegatorsAreNotOne(t *testing.T) {
 // newAnswers returns answers without parties, about a secret with this identity and its point.
 func newAnswers(t *testing.T) (a Answers, id messages.Hash, point bls.HashPoint) {
 	master := must(must(bls.GenerateSecret(rand.Reader))(t).Public())(t).Bytes()
-	a = Answers{Chain: 1, Gateway: messages.Address{1}, Secret: messages.InputHint{Length: 4},
-		Key: messages.PublicKey{ID: messages.KeyID{2}, Threshold: 2, Parties: 3, Master: master[:]}}
+	a = Answers{Chain: 1, Gateway: messages.Address{1},
+		Secret: messages.InputHint{RestHash: messages.Hash{1}, Length: 4},
+		Key:    messages.PublicKey{ID: messages.KeyID{2}, Threshold: 2, Parties: 3, Master: master[:]}}
 	hint := a.Secret
 	a.Secret.Handle = messages.Handle(vetkd.HandleOfParts(actors.IdentityOf(a.Chain, a.Gateway, hint),
 		vetkd.KeyID(a.Key.ID), hint.C1Hash, hint.RestHash, uint64(hint.Length)))

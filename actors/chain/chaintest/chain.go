@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"kmsgateway/actors"
 	"kmsgateway/actors/chain"
 	"kmsgateway/crypto/dkg"
 	"kmsgateway/messages"
@@ -34,6 +35,8 @@ type Options struct {
 	Safe, Finalized messages.Height
 	// Attested verifies the attestation of a settlement. If nil, any attestation is accepted.
 	Attested func(messages.Requested, messages.Settle) error
+	// Proven verifies a signature in an outcome. If nil, any is accepted.
+	Proven func(actors.SignatureProof) error
 	// Append returns the new head of an author's log in the key log, and false if its author did not
 	// sign the entry for the place after the old head. If nil, no signatures are checked.
 	Append func(head messages.Hash, entry dkg.Entry) (messages.Hash, bool)

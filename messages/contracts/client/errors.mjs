@@ -155,6 +155,18 @@ export const gatewayErrors = [
   "inputs": [
    {
     "internalType": "bytes32",
+    "name": "handle",
+    "type": "bytes32"
+   }
+  ],
+  "name": "GatewayAlreadyDrawn",
+  "notice": "The app has drawn a number with this owner and salt in this block. Take another salt for each draw.",
+  "type": "error"
+ },
+ {
+  "inputs": [
+   {
+    "internalType": "bytes32",
     "name": "inputId",
     "type": "bytes32"
    }
@@ -332,6 +344,18 @@ export const gatewayErrors = [
   ],
   "name": "GatewayDelegationInvalid",
   "notice": "The delegate or app is zero, or the time has passed.",
+  "type": "error"
+ },
+ {
+  "inputs": [
+   {
+    "internalType": "string",
+    "name": "reason",
+    "type": "string"
+   }
+  ],
+  "name": "GatewayDeploymentTooOld",
+  "notice": "The gateway contract was deployed before it had random numbers and rules, and contracts cannot be changed. Ask its operators for the address of a new deployment.",
   "type": "error"
  },
  {

@@ -12,7 +12,7 @@ export interface Deployment {
   gateway: string;
 }
 
-/** A ciphertext as it was registered on chain. */
+/** A ciphertext as it was registered on chain, or a random number as it was drawn: its ciphertext is `0x`. */
 export interface Registration {
   handle: Hex;
   app: Hex;
@@ -76,8 +76,8 @@ export interface Reading extends Deployment {
 export function encryptFor(input: Deployment & { app: string; owner: string; message: Uint8Array }): Sealed;
 
 /**
- * The plaintexts of `secrets`, in order. The gateway's refusals are errors of class Refused. Each call asks the wallet: a
- * session asks it once.
+ * The plaintexts of `secrets`, in order; that of a random number is its 32 bytes. The gateway's refusals are errors of
+ * class Refused. Each call asks the wallet: a session asks it once.
  */
 export function decryptFor(input: Reading): Promise<Uint8Array[]>;
 

@@ -5,10 +5,10 @@
 //   const [message] = await session.read([await registrationOf(client, { gateway, handle })]);
 import { TransportSecretKey } from '@dfinity/vetkeys';
 import { concatBytes } from '@noble/hashes/utils';
-import { bytes, derivedKeyOf, hex } from './encrypt.mjs';
+import { bytes, hex } from './encrypt.mjs';
 import { call, patiently, Refused, routeOf } from './node.mjs';
 import { digestOf, typedDataOf } from './permit.mjs';
-import { ciphertextOf, MOST_SECRETS, open, ZERO_ADDRESS } from './secret.mjs';
+import { keysOf, MOST_SECRETS, openerOf, ZERO_ADDRESS } from './secret.mjs';
 import { signerOf } from './signer.mjs';
 
 const [MINUTE, HOUR, DAY] = [60, 3600, 86_400];
@@ -24,9 +24,13 @@ const view = (name, inputs, outputs) => [{
   outputs: outputs.map((type) => ({ type })),
 }];
 const registryOf = view('registry', [], ['address']);
+const versionOf = view('version', [], ['uint256']);
 const nameOf = view('name', [], ['string']);
 const infoOf = view('infoOf', ['bytes32'], ['address', 'bytes32', 'uint64', 'uint256']);
 const accessOf = view('userAccess', ['address', 'address', 'bytes32[]', 'bytes32'], ['uint8[]', 'uint64', 'bool', 'uint64']);
+
+const NOT_DELEGATED = 5;
+const NO_RULES = 'this gateway was deployed before rules, so it does not ask the mayRead of an app: use a new deployment';
 
 /** The enum Access of IAccessPolicy.sol, as far as it prevents a reading. PAUSED ends by itself. */
 const NO_ACCESS = {
@@ -68,9 +72,13 @@ export async function preparePermit({
   const registry = await ask(gateway, registryOf);
   const [[access, permitsFrom, , now], appName, ...infos] = await Promise.all([
     ask(registry, accessOf, [reader, delegator, secrets, `0x${'00'.repeat(32)}`]),
-    ask(app, nameOf, [], { gas: NAME_GAS }).then(validName, noName),
+    ask(app, nameOf, [], { gas: NAME_GAS }).then(validName, orEmpty),
     ...secrets.map((handle) => ask(gateway, infoOf, [handle])),
   ]);
+  if (access.includes(NOT_DELEGATED) && delegator.toLowerCase() === app.toLowerCase()
+    && !(await ask(gateway, versionOf).catch(orEmpty))) {
+    throw new Refused({ code: 'ACL_DENIED', field: 'delegator', detail: NO_RULES });
+  }
   secrets.forEach((handle, at) => {
     const reason = NO_ACCESS[access[at]] ?? (infos[at][0].toLowerCase() !== app.toLowerCase() && 'it is of another app');
     if (reason) throw new Refused({ code: 'ACL_DENIED', field: 'secrets', detail: `${handle}: ${reason}` });
@@ -103,8 +111,8 @@ function handlesOf(options) {
 /** The name of an app as wallets can show it, or an empty string. The parties have the same rule. */
 const validName = (name) => (/^[ !#-[\]-~]{1,40}$/.test(name) ? name : '');
 
-/** A contract without a name has an empty one. If the chain's server does not respond, nobody knows. */
-function noName(error) {
+/** An empty result for a function that a contract lacks. Throws if the chain's server has not responded. */
+function orEmpty(error) {
   for (let cause = error; cause; cause = cause.cause) {
     if (/^(HttpRequest|Timeout|WebSocketRequest|SocketClosed|LimitExceededRpc)/.test(cause.name)) throw error;
   }
@@ -128,7 +136,8 @@ class Session {
 
   constructor({ url, mpk, state }) {
     this.#url = url;
-    this.#derived = derivedKeyOf({ mpk, ...state });
+    this.#derived = keysOf({ mpk, ...state });
+    this.#derived('decrypt', state.app); // refuses a wrong mpk before the first read
     this.state = state;
     this.permit = digestOf(typedDataOf(state));
     this.until = state.validUntil;
@@ -148,7 +157,7 @@ class Session {
       if (secret.app.toLowerCase() !== app.toLowerCase()) {
         throw new Error(`${secret.handle} is of the app ${secret.app}, the session is for ${app}`);
       }
-      missing.set(secret.handle, { secret, ciphertext: ciphertextOf(secret) });
+      missing.set(secret.handle, { secret, open: openerOf(secret, this.#derived) });
     }
     const stop = new AbortController(); // if one group fails, the others need not be waited for
     const signals = AbortSignal.any([stop.signal, signal].filter(Boolean));
@@ -191,8 +200,8 @@ class Session {
       if (answer.keys) return answer.keys;
       throw Object.assign(new Refused({ ...answer.reason, retryable: true }), { pause: answer.pause });
     }, waiting);
-    for (const [at, { secret, ciphertext }] of group.entries()) {
-      const plaintext = open(ciphertext, secret, keys[at], transport, this.#derived);
+    for (const [at, { secret, open }] of group.entries()) {
+      const plaintext = open(keys[at], transport);
       if (this.state) this.#opened.set(secret.handle, plaintext);
       await new Promise((done) => setTimeout(done)); // lets the page draw
     }

@@ -9,6 +9,7 @@ import {KMSRegistry} from "./KMSRegistry.sol";
 import {Callback, Options, Outcome, Request, Status, Verdict} from "./Messages.sol";
 import {BLS} from "./lib/BLS.sol";
 import {Digests} from "./lib/Digests.sol";
+import {Numbers} from "./lib/Numbers.sol";
 import {Opening} from "./lib/Opening.sol";
 import {IBE} from "./testing/IBE.sol";
 
@@ -33,7 +34,7 @@ contract ForgeGateway is GatewayContract {
 
     mapping(uint256 requestId => Request) private _asked;
     mapping(uint256 requestId => bytes32[]) private _handles;
-    /// @dev What `encrypt` knows. Ciphertexts that were made elsewhere have none.
+    /// @dev What `encrypt` and `draw` know. Ciphertexts that were made elsewhere have none.
     mapping(bytes32 handle => Outcome) private _openings;
 
     bytes32 private immutable _keyId;
@@ -138,6 +139,19 @@ contract ForgeGateway is GatewayContract {
     /*//////////////////////////////////////////////////////////////
                                 INTERNALS
     //////////////////////////////////////////////////////////////*/
+
+    /// @dev Signs for the number at once, as the parties would when it is asked for.
+    function draw(address owner, bytes32 salt, bytes32 keyId) public override returns (bytes32 handle) {
+        handle = super.draw(owner, salt, keyId);
+        (, bytes32 id,) = Numbers.names(owner, salt, keyId);
+        (uint256 secret, bytes memory key) = _derive(address(this), Numbers.CONTEXT);
+        bytes memory point = IBE.g1Times(BLS.hashToG1(abi.encodePacked(key, id), BLS.G1_DST), secret);
+        (uint128 xHi, uint256 xLo, uint128 yHi, uint256 yLo) =
+            abi.decode(point, (uint128, uint256, uint128, uint256));
+        bytes memory number = abi.encode(Numbers.hash(point, key, id));
+        _openings[handle] =
+            Outcome(handle, Status.OPENED, id, 0, number, abi.encodePacked(xHi, xLo, yHi, yLo), 0);
+    }
 
     /// @dev Remembers what `settle` needs. The real gateway keeps its digest only.
     function requestDecryption(bytes32[] calldata handles, bytes4 selector, Options calldata options)

@@ -26,6 +26,10 @@ abstract contract GatewayClient {
     /// @notice A callback was called by another account than the gateway.
     error GatewayClientOnlyGateway(address caller);
 
+    /// @notice The gateway contract was deployed before it had random numbers and rules, and contracts cannot be changed.
+    /// Ask its operators for the address of a new deployment.
+    error GatewayDeploymentTooOld(string reason);
+
     /// @param gateway_ the gateway of this chain
     constructor(IGateway gateway_) {
         gateway = gateway_;
@@ -48,6 +52,23 @@ abstract contract GatewayClient {
         returns (bytes32 handle)
     {
         return gateway.register(owner, salt, keyId, ciphertext);
+    }
+
+    /// @dev Draws a random number, which is then used as a secret of 32 bytes: `_request` publishes it, and
+    /// `gateway.allowRead` shows it to one account. Close whatever it decides in an earlier block, draw once, keep the
+    /// handle, and return the stakes if no number comes: docs/numbers.md says why.
+    function _draw(address owner, bytes32 salt, bytes32 keyId) internal returns (bytes32 handle) {
+        _requireNumbersAndRules();
+        return gateway.draw(owner, salt, keyId);
+    }
+
+    /// @dev Reverts on a deployment that has neither. Call it in the constructor of an app that needs one of them, so that
+    /// the app takes no stakes or secrets that it cannot serve.
+    function _requireNumbersAndRules() internal view {
+        try gateway.version() {}
+        catch {
+            revert GatewayDeploymentTooOld("this gateway was deployed before random numbers and rules: use a new deployment");
+        }
     }
 
     /// @dev Requests the plaintexts, which become public soon after: first close whatever they decide. Reverts if

@@ -127,7 +127,7 @@ contract GatewayContract is Intake, ReentrancyGuardTransient {
 
     /// @inheritdoc IGateway
     function verifyOpening(bytes32 keyId, Outcome calldata outcome) external view returns (bool) {
-        return outcome.status == Status.OPENED && Outcomes.opens(keyId, outcome, outcome.plaintext);
+        return outcome.status == Status.OPENED && Outcomes.opens(registry, keyId, outcome, outcome.plaintext);
     }
 
     /// @inheritdoc IGateway
@@ -152,7 +152,7 @@ contract GatewayContract is Intake, ReentrancyGuardTransient {
         Outcome[] calldata outcomes
     ) private returns (Accepted memory accepted) {
         Pending storage pending = _requests[requestId];
-        Checked memory checked = Outcomes.check(request.keyId, handles, outcomes);
+        Checked memory checked = Outcomes.check(registry, request.keyId, handles, outcomes);
         accepted = Accepted(pending.digest, checked);
         pending.state = checked.opened == 0 ? State.REJECTED : State.FULFILLED;
         pending.reason = checked.reason;

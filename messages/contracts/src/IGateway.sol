@@ -61,6 +61,8 @@ interface IGateway is IACL {
     error GatewayMalformedCiphertext();
     /// @notice The app has registered a ciphertext of this owner and salt. Encrypt again: each has a new salt.
     error GatewayAlreadyRegistered(bytes32 inputId);
+    /// @notice The app has drawn a number with this owner and salt in this block. Take another salt for each draw.
+    error GatewayAlreadyDrawn(bytes32 handle);
     /// @notice Nobody has registered a ciphertext with this handle.
     error GatewayUnknownHandle(bytes32 handle);
     /// @notice The account may not use this handle. Its app grants access with `allow`.
@@ -121,6 +123,14 @@ interface IGateway is IACL {
     function register(address owner, bytes32 salt, bytes32 keyId, bytes calldata ciphertext)
         external
         returns (bytes32 handle);
+
+    /// @notice Registers 32 random bytes, as a secret without a ciphertext; msg.sender becomes its app. A request publishes
+    /// the number, and `allowRead` shows it to one account. Close whatever it decides in an earlier block.
+    /// @param owner the account that may ask who has read the number
+    /// @param salt any value that the app uses for one draw only
+    /// @param keyId an active key of the registry
+    /// @return handle id of the number. Keep it: each further draw is another number.
+    function draw(address owner, bytes32 salt, bytes32 keyId) external returns (bytes32 handle);
 
     /// @notice The identity to encrypt to. It can be computed before anything is on chain.
     function inputIdOf(address app, address owner, bytes32 salt) external view returns (bytes32);
@@ -221,6 +231,9 @@ interface IGateway is IACL {
 
     /// @notice Sends a key's fees to its treasury. Anyone may call it.
     function withdrawFees(bytes32 keyId) external;
+
+    /// @notice What this deployment can do: 2 has random numbers and rules (IReadRule). Version 1 lacks this function.
+    function version() external pure returns (uint256);
 
     /// @notice The registry of keys.
     function registry() external view returns (IKMSRegistry);

@@ -123,6 +123,13 @@ interface IKMSRegistry is IAccessPolicy {
     /// the key's attestation key. False also where less than `pairingGas` could be forwarded.
     function verifyQuorum(bytes32 keyId, bytes32 id, bytes calldata attestation) external view returns (bool);
 
+    /// @notice Whether `number` is the random number of `id`: the hash of `signature` (G1, x and y of 48 bytes each), which
+    /// is the quorum's. False also where less than `pairingGas` could be forwarded.
+    function verifyNumber(bytes32 keyId, bytes32 id, bytes calldata signature, bytes32 number)
+        external
+        view
+        returns (bool);
+
     /// @notice The index of the first attestation that verifyQuorum would refuse, or their number. If all are correct,
     /// this costs one pairing a key instead of two a signature; entries of one key should be neighbours.
     function firstInvalid(Attestation[] calldata attestations) external view returns (uint256);

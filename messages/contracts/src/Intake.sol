@@ -9,9 +9,10 @@ import {Callback, Options, Proof, Request, State, Status} from "./Messages.sol";
 import {Ciphertexts} from "./lib/Ciphertexts.sol";
 import {Digests} from "./lib/Digests.sol";
 import {Limits} from "./lib/Limits.sol";
+import {Numbers} from "./lib/Numbers.sol";
 
 /// @title Intake
-/// @notice Registers ciphertexts and accepts decryption requests.
+/// @notice Registers ciphertexts and random numbers, and accepts decryption requests.
 abstract contract Intake is ACL, Treasury {
     /*//////////////////////////////////////////////////////////////
                                  PRICES
@@ -22,6 +23,8 @@ abstract contract Intake is ACL, Treasury {
     uint256 internal constant HANDLE_GAS = 45_000;
     uint256 internal constant QUORUM_GAS = 150_000;
     uint256 internal constant BYTE_GAS = 25;
+    /// @dev For a handle whose proof is a signature, besides HANDLE_GAS.
+    uint256 internal constant SIGNATURE_GAS = 115_000;
 
     /*//////////////////////////////////////////////////////////////
                                  STORAGE
@@ -40,6 +43,9 @@ abstract contract Intake is ACL, Treasury {
     }
 
     /// @inheritdoc IGateway
+    uint256 public constant version = 2;
+
+    /// @inheritdoc IGateway
     uint64 public immutable grace;
 
     /// @inheritdoc IGateway
@@ -51,8 +57,8 @@ abstract contract Intake is ACL, Treasury {
     /// @inheritdoc IGateway
     mapping(bytes32 inputId => bytes32) public handleOf;
 
-    /// @dev app (160 bits) | key index (32) | block (48) | plaintext length (16). Packed by hand: the compiler would
-    /// write the slot once per field.
+    /// @dev app (160 bits) | key index (32) | block (48) | plaintext length (15) | signatures in its proof (1). Packed by
+    /// hand: the compiler would write the slot once per field.
     mapping(bytes32 handle => uint256) private _infos;
     mapping(uint256 requestId => Pending) internal _requests;
 
@@ -71,15 +77,21 @@ abstract contract Intake is ACL, Treasury {
         returns (bytes32 handle)
     {
         if (!Ciphertexts.isWellFormed(ciphertext)) revert GatewayMalformedCiphertext();
-        uint32 keyIndex = registry.activeIndexOf(keyId);
         bytes32 inputId = inputIdOf(msg.sender, owner, salt);
         if (handleOf[inputId] != 0) revert GatewayAlreadyRegistered(inputId);
         handle = Ciphertexts.handleOf(inputId, keyId, ciphertext);
         handleOf[inputId] = handle;
-        uint256 length = ciphertext.length - Ciphertexts.OVERHEAD;
-        _infos[handle] =
-            uint256(uint160(msg.sender)) | uint256(keyIndex) << 160 | block.number << 192 | length << 240;
+        _infos[handle] = _pack(keyId, ciphertext.length - Ciphertexts.OVERHEAD, 0);
         emit CiphertextRegistered(handle, msg.sender, owner, inputId, salt, keyId, ciphertext);
+    }
+
+    /// @inheritdoc IGateway
+    function draw(address owner, bytes32 salt, bytes32 keyId) public virtual returns (bytes32) {
+        (bytes32 mixed, bytes32 id, bytes32 handle) = Numbers.names(owner, salt, keyId);
+        if (_infos[handle] != 0) revert GatewayAlreadyDrawn(handle);
+        _infos[handle] = _pack(keyId, Numbers.SIZE, 1);
+        emit CiphertextRegistered(handle, msg.sender, owner, id, mixed, keyId, msg.data[:0]);
+        return handle;
     }
 
     /// @inheritdoc IGateway
@@ -109,9 +121,9 @@ abstract contract Intake is ACL, Treasury {
         returns (uint256 requestId)
     {
         Limits.checkOptions(selector, options, minLifetime);
-        (uint32 keyIndex, uint256 size, uint64[] memory registeredAt) = _inspect(handles);
+        (uint32 keyIndex, uint256 units, uint64[] memory registeredAt) = _inspect(handles);
         _checkAccess(handles);
-        (bytes32 keyId, uint256 price) = _price(keyIndex, handles.length, size, options);
+        (bytes32 keyId, uint256 price) = _price(keyIndex, units, options);
         if (msg.value < price) revert GatewayUnderpriced(msg.value, price);
         _credit(options.refundTo, msg.value - price);
         _openAccount(keyIndex);
@@ -155,8 +167,8 @@ abstract contract Intake is ACL, Treasury {
         view
         returns (uint256 price)
     {
-        (uint32 keyIndex, uint256 size,) = _inspect(handles);
-        (, price) = _price(keyIndex, handles.length, size, options);
+        (uint32 keyIndex, uint256 units,) = _inspect(handles);
+        (, price) = _price(keyIndex, units, options);
     }
 
     /// @inheritdoc IGateway
@@ -188,27 +200,39 @@ abstract contract Intake is ACL, Treasury {
         return Digests.request(request.app, handles, request.selector, request.options);
     }
 
+    /// @dev `units` is the gas that the handles are charged for.
     function _inspect(bytes32[] calldata handles)
         private
         view
-        returns (uint32 keyIndex, uint256 size, uint64[] memory registeredAt)
+        returns (uint32 keyIndex, uint256 units, uint64[] memory registeredAt)
     {
         uint256 count = handles.length;
         if (count == 0 || count > Limits.MAX_HANDLES) revert GatewayHandleCount(count);
         registeredAt = new uint64[](count);
+        uint256 size;
         for (uint256 i; i < count; ++i) {
-            (address app, uint32 index, uint64 since, uint256 length) = _unpack(_infos[handles[i]]);
+            uint256 info = _infos[handles[i]];
+            (address app, uint32 index, uint64 since, uint256 length) = _unpack(info);
             if (app == address(0)) revert GatewayUnknownHandle(handles[i]);
             if (i == 0) keyIndex = index;
             else if (index != keyIndex) revert GatewayMixedKeys(handles[i]);
-            size += length;
+            unchecked {
+                size += length;
+                units += HANDLE_GAS + length * BYTE_GAS + (info >> 255) * SIGNATURE_GAS;
+            }
             registeredAt[i] = since;
         }
         if (size > Limits.MAX_PLAINTEXT_BYTES) revert GatewayTooLarge(size);
     }
 
+    /// @dev Reverts unless the key is active.
+    function _pack(bytes32 keyId, uint256 length, uint256 signatures) private view returns (uint256) {
+        uint256 keyIndex = registry.activeIndexOf(keyId);
+        return uint160(msg.sender) | keyIndex << 160 | block.number << 192 | length << 240 | signatures << 255;
+    }
+
     function _unpack(uint256 info) private pure returns (address, uint32, uint64, uint256) {
-        return (address(uint160(info)), uint32(info >> 160), uint48(info >> 192), info >> 240);
+        return (address(uint160(info)), uint32(info >> 160), uint48(info >> 192), info >> 240 & 0x7fff);
     }
 
     function _checkAccess(bytes32[] calldata handles) private view {
@@ -220,12 +244,12 @@ abstract contract Intake is ACL, Treasury {
         }
     }
 
-    function _price(uint32 keyIndex, uint256 count, uint256 size, Options calldata options)
+    function _price(uint32 keyIndex, uint256 units, Options calldata options)
         private
         view
         returns (bytes32 keyId, uint256 price)
     {
-        uint256 units = SETTLE_GAS + count * HANDLE_GAS + size * BYTE_GAS + options.callbackGasLimit;
+        units += SETTLE_GAS + options.callbackGasLimit;
         if (options.proof == Proof.QUORUM) units += QUORUM_GAS;
         uint128 feeRate;
         (keyId, feeRate) = registry.priceAt(keyIndex);

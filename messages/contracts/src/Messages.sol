@@ -66,7 +66,8 @@ struct Request {
 /// @param seed the encryption's seed, exactly 32 bytes
 /// @param plaintext the message
 /// @param c1 the ciphertext's first part, 96 bytes, compressed G2
-/// @param restHash keccak256(c2 || c3)
+/// @param restHash keccak256(c2 || c3). For a random number it is zero, as the seed is, and c1 is the quorum's signature
+/// on inputId: x and y, 48 bytes each
 struct Outcome {
     bytes32 handle;
     Status status;

@@ -8,13 +8,14 @@ import {Callback, Options, Outcome, Proof, Request, Settlement, State, Status} f
 import {Ciphertexts} from "./lib/Ciphertexts.sol";
 import {Digests} from "./lib/Digests.sol";
 import {Limits} from "./lib/Limits.sol";
+import {Numbers} from "./lib/Numbers.sol";
 import {Opening} from "./lib/Opening.sol";
 import {Rules} from "./lib/Rules.sol";
 
 /// @title MockGateway
 /// @notice A gateway for the tests of a dApp: no cryptography, no KMS, any chain. `encrypt` makes ciphertexts that
 /// hold the plaintext in clear, and the test decides the result with `fulfil`, `reject`, `answer` or `expireNow`, and
-/// repeats a failed callback with `retry`.
+/// repeats a failed callback with `retry`. Random numbers are hashes of their handles, unless it calls `setNumber`.
 /// Handles, ACL, limits, fees and the callback's signature are those of the real gateway.
 contract MockGateway is ACL, IGateway {
     struct Info {
@@ -39,6 +40,7 @@ contract MockGateway is ACL, IGateway {
 
     error MockUnsupported();
 
+    uint256 public constant version = 2;
     uint64 public constant grace = 10 minutes;
     /// @dev Longer than Ethereum takes to finalize a block, as on most chains.
     uint64 public constant minLifetime = 30 minutes;
@@ -73,6 +75,12 @@ contract MockGateway is ACL, IGateway {
     /// @notice Sets the fee.
     function setPrice(uint256 price_) external {
         price = price_;
+    }
+
+    /// @notice Chooses the random number of a handle that the app has drawn.
+    function setNumber(bytes32 handle, uint256 number) public {
+        if (_infos[handle].app == address(0)) revert GatewayUnknownHandle(handle);
+        _infos[handle].ciphertext = _ciphertext(0, abi.encode(number));
     }
 
     /// @notice Opens all handles, but those that were encrypted for another app, owner or salt are MALFORMED. Returns whether
@@ -161,6 +169,16 @@ contract MockGateway is ACL, IGateway {
         bool foreign = madeFor != 0 && madeFor != inputId;
         _infos[handle] = Info(msg.sender, keyId, uint64(block.number), foreign, ciphertext);
         emit CiphertextRegistered(handle, msg.sender, owner, inputId, salt, keyId, ciphertext);
+    }
+
+    /// @inheritdoc IGateway
+    function draw(address owner, bytes32 salt, bytes32 keyId) external returns (bytes32) {
+        (bytes32 mixed, bytes32 id, bytes32 handle) = Numbers.names(owner, salt, keyId);
+        if (_infos[handle].app != address(0)) revert GatewayAlreadyDrawn(handle);
+        _infos[handle] = Info(msg.sender, keyId, uint64(block.number), false, "");
+        setNumber(handle, uint256(keccak256(abi.encode(handle))));
+        emit CiphertextRegistered(handle, msg.sender, owner, id, mixed, keyId, "");
+        return handle;
     }
 
     /// @inheritdoc IGateway
@@ -325,7 +343,7 @@ contract MockGateway is ACL, IGateway {
     }
 
     /// @dev Has the plaintext in clear, and before it the input that it was made for, 0 for any.
-    function _ciphertext(bytes32 inputId, bytes calldata plaintext) private pure returns (bytes memory) {
+    function _ciphertext(bytes32 inputId, bytes memory plaintext) private pure returns (bytes memory) {
         return abi.encodePacked(
             Opening.HEADER, bytes1(0x80), bytes32(0), bytes32(0), bytes31(0), inputId, plaintext
         );

@@ -7,7 +7,7 @@ import {Test} from "./Test.sol";
 /// @notice The committed artefacts, which Go deploys, are the code that is tested here.
 contract ArtifactsTest is Test {
     function test_theCommittedBytecodeIsWhatForgeCompiles() public view {
-        string[11] memory names = [
+        string[12] memory names = [
             "AlarmContract",
             "GatewayContract",
             "KMSRegistry",
@@ -15,6 +15,7 @@ contract ArtifactsTest is Test {
             "MemberNotes",
             "OpenAuction",
             "PrivateMessage",
+            "Raffle",
             "SealedBidAuction",
             "SecretBallot",
             "SecretNote",
@@ -35,5 +36,7 @@ contract ArtifactsTest is Test {
             bytes memory code = vm.getDeployedCode(string.concat(names[i], ".sol:", names[i]));
             assertLe(code.length, 24_000, names[i]);
         }
+        // The largest and the one that is changed most.
+        assertLe(vm.getDeployedCode("GatewayContract.sol:GatewayContract").length, 24_000 - 400, "room");
     }
 }

@@ -8,9 +8,10 @@ import {KeyConfig} from "../src/IKMSRegistry.sol";
 import {Options, Outcome, Proof, Request, Settlement, State, Status, Verdict} from "../src/Messages.sol";
 import {BLS} from "../src/lib/BLS.sol";
 import {Digests} from "../src/lib/Digests.sol";
+import {Numbers} from "../src/lib/Numbers.sol";
 import {Opening} from "../src/lib/Opening.sol";
 import {RecordingApp} from "./apps/RecordingApp.sol";
-import {Test} from "./Test.sol";
+import {Test, Vm} from "./Test.sol";
 import {Vectors} from "./Vectors.sol";
 
 /// @notice A ciphertext with all that its encryptor knows.
@@ -157,6 +158,33 @@ abstract contract Base is Test {
         });
     }
 
+    /// @dev Has the app draw a number for OWNER, and returns the outcome that the quorum gives it.
+    function drawn(bytes32 salt) internal returns (Outcome memory) {
+        vm.recordLogs();
+        vm.prank(address(app));
+        gateway.draw(OWNER, salt, KEY_ID);
+        return lastDrawn();
+    }
+
+    /// @dev The outcome of the first number since `vm.recordLogs`.
+    function lastDrawn() internal returns (Outcome memory) {
+        Vm.Log memory log = vm.getRecordedLogs()[0];
+        return numberOf(log.topics[1], bytes32(log.data), Numbers.CONTEXT);
+    }
+
+    /// @dev A number from the quorum's signature on `id` under the gateway's key for `context`.
+    function numberOf(bytes32 handle, bytes32 id, bytes memory context)
+        internal
+        view
+        returns (Outcome memory)
+    {
+        uint256 secret = addmod(Vectors.MASTER_SECRET, deltaOf(Vectors.MPK_POINT, context), BLS.R);
+        bytes memory key = BLS.compressed(BLS.g2Times(secret));
+        bytes memory point = g1Times(BLS.hashToG1(bytes.concat(key, id), BLS.G1_DST), secret);
+        bytes memory signature = bytes.concat(slice(point, 16, 64), slice(point, 80, 128));
+        return Outcome(handle, Status.OPENED, id, 0, abi.encode(Numbers.hash(point, key, id)), signature, 0);
+    }
+
     function rejected(bytes32 handle, Status status) internal pure returns (Outcome memory outcome) {
         outcome.handle = handle;
         outcome.status = status;
@@ -249,10 +277,14 @@ abstract contract Base is Test {
 
     /// @dev The public scalar between a master secret and the secret that attests, by the specification.
     function attestDeltaOf(bytes memory mpkPoint) internal view returns (uint256) {
+        return deltaOf(mpkPoint, "kmsgateway/attest/v1");
+    }
+
+    function deltaOf(bytes memory mpkPoint, bytes memory context) internal view returns (uint256) {
         bytes memory appId = abi.encodePacked(block.chainid, address(gateway));
         uint256 first = BLS.hashToScalar(lp(BLS.compressed(mpkPoint), appId), BLS.APP_DST);
         bytes memory appKey = BLS.compressed(BLS.g2AddTimes(mpkPoint, first));
-        return addmod(first, BLS.hashToScalar(lp(appKey, "kmsgateway/attest/v1"), BLS.CONTEXT_DST), BLS.R);
+        return addmod(first, BLS.hashToScalar(lp(appKey, context), BLS.CONTEXT_DST), BLS.R);
     }
 
     function lp(bytes memory a, bytes memory b) internal pure returns (bytes memory) {

@@ -55,6 +55,19 @@ contract ForgeGatewayTest is Test {
         assertTrue(gateway.reject(id, Status.POLICY), "callback");
     }
 
+    function test_drawsANumberThatThePlayerReadsAndTheGatewayAccepts() public {
+        bytes32[] memory handles = new bytes32[](1);
+        vm.startPrank(address(app));
+        handles[0] = gateway.draw(ADA, "salt", "key");
+        gateway.allowRead(handles[0], ADA, clock());
+        vm.stopPrank();
+        bytes memory own = gateway.read(ADA, address(0), handles[0]);
+        assertTrue(gateway.fulfil(ask(handles, Proof.OPENING)), "callback");
+        (Status status, bytes memory shown) = app.seen(0);
+        assertTrue(status == Status.OPENED && shown.length == 32, "opened");
+        assertEq(shown, own, "number");
+    }
+
     function test_onlyReadersRead() public {
         bytes32 handle = app.register(ADA, "salt", "key", gateway.encrypt(address(app), ADA, "salt", "hello"));
         assertEq(gateway.read(address(app), address(0), handle), "hello", "the app");

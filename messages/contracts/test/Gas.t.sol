@@ -5,6 +5,7 @@ import {Access} from "../src/IAccessPolicy.sol";
 import {Callback, Options, Outcome, Proof, Request, Settlement, State, Status} from "../src/Messages.sol";
 import {KeyLog} from "../src/KeyLog.sol";
 import {IBalances, MemberNotes} from "../src/examples/MemberNotes.sol";
+import {Raffle} from "../src/examples/Raffle.sol";
 import {SecretNote} from "../src/examples/SecretNote.sol";
 import {SealedBidAuction} from "../src/examples/SealedBidAuction.sol";
 import {Opening} from "../src/lib/Opening.sol";
@@ -107,6 +108,25 @@ contract GasTest is Base {
         uint256 used = vm.snapshotGasLastCall("settle QUORUM, an auction with one bid");
         assertEq(auction.winner(), OWNER, "winner");
         assertLe(used, 150_000 + 120_000, "settlement");
+    }
+
+    function test_aNumberCostsUnder230k() public {
+        Raffle raffle = Raffle(create("Raffle.sol", abi.encode(gateway, KEY_ID, 0, clock() + 1)));
+        raffle.buy();
+        vm.warp(clock() + 1);
+        vm.recordLogs();
+        uint256 id = raffle.draw{value: 1 ether}();
+        vm.snapshotGasLastCall("draw and request a number through an app");
+        Outcome memory outcome = lastDrawn();
+        Options memory o = Options(Proof.OPENING, 130_000, clock() + 1 hours, address(this));
+        gateway.settle(id, Request(address(raffle), KEY_ID, raffle.drawn.selector, o), one(outcome), "");
+        assertLe(vm.snapshotGasLastCall("settle a number, callback storing the winner"), 230_000, "number");
+        assertEq(raffle.winner(), address(this), "winner");
+        outcome = drawn("alone");
+        o.callbackGasLimit = 0;
+        id = app.request(one(outcome.handle), 0, o);
+        gateway.settle(id, Request(address(app), KEY_ID, 0, o), one(outcome), "");
+        assertLe(vm.snapshotGasLastCall("settle a number, no callback"), 70_000 + 45_000 + 115_000, "its fee");
     }
 
     function test_askingARuleCostsUnder45k() public {

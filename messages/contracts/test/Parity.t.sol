@@ -85,6 +85,18 @@ contract ParityTest is Base {
         assertEq(mockSeen, seen, "delivered");
     }
 
+    function test_aDrawHasTheSameResult() public {
+        IGateway[2] memory both = [IGateway(mock), gateway];
+        for (uint256 i; i < 2; ++i) {
+            assertEq(both[i].version(), 2, "version");
+            bytes32 handle = both[i].draw(OWNER, "salt", KEY_ID);
+            (address by, bytes32 keyId,, uint256 length) = both[i].infoOf(handle);
+            assertTrue(by == address(this) && keyId == KEY_ID && length == 32, "info");
+            vm.expectRevert(abi.encodeWithSelector(IGateway.GatewayAlreadyDrawn.selector, handle));
+            both[i].draw(OWNER, "salt", KEY_ID);
+        }
+    }
+
     function statusOf(IGateway which, uint256 id) internal view returns (bytes memory) {
         (State state, Status reason, Callback callback, uint64 deadline, uint256 fee) = which.statusOf(id);
         return abi.encode(state, reason, callback, deadline, fee);

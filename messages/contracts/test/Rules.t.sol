@@ -54,6 +54,41 @@ contract RulesTest is Base {
         refuses(Club.Mood.REVERTS, MAY_READ, 32);
     }
 
+    /// @dev A wallet with a secret of its own answers every call with a word of the call. An account may get such code
+    /// after it has registered (EIP-7702).
+    function test_aFallbackThatEchoesAdmitsNoReader() public {
+        address wallet = address(0x3a11e7);
+        bytes memory ciphertext = seal("seed", "private").ciphertext;
+        vm.prank(wallet);
+        bytes32 own = gateway.register(wallet, "salt", KEY_ID, ciphertext);
+        for (uint8 offset; offset < 68; offset += 4) {
+            // PUSH1 offset, CALLDATALOAD, and return the word.
+            bytes memory echo = abi.encodePacked(hex"60", offset, hex"355f5260205ff3");
+            vm.etch(wallet, echo);
+            assertAccess(wallet, own, Access.NOT_DELEGATED);
+            vm.etch(address(0xec40), echo);
+            vm.etch(wallet, abi.encodePacked(hex"ef0100", address(0xec40)));
+            (, bytes memory answer) = wallet.staticcall("");
+            assertEq(answer.length, 32, "the delegated code runs");
+            assertAccess(wallet, own, Access.NOT_DELEGATED);
+        }
+    }
+
+    /// @dev So an answer cannot depend on the party that asks, or on the gas that its endpoint allows.
+    function test_aRuleSeesOneCallerAndOneAmountOfGas() public {
+        // Returns MAY_READ if the registry calls and 99,998 gas are left after GAS.
+        vm.etch(
+            address(club),
+            abi.encodePacked(hex"5a6201869e1473", registry, hex"3314167f", MAY_READ, hex"025f5260205ff3")
+        );
+        for (uint256 i = 1; i <= 3; ++i) {
+            vm.prank(address(uint160(0xca11e7 + i)));
+            (Access[] memory access,,,) =
+                registry.userAccess{gas: 10 ** i * 20_000}(BOB, address(club), one(handle), 0);
+            assertTrue(access[0] == Access.ALLOWED, "access");
+        }
+    }
+
     /// @dev A rule may not change what it is asked about, nor ask about itself.
     function test_aRuleThatReentersRefuses() public {
         refuses(Club.Mood.GRANTS, MAY_READ, 32);

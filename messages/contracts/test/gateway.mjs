@@ -77,6 +77,7 @@ export async function startGateway(t, registered = []) {
     async readContract({ functionName, args: [first, , handles] }) {
       switch (functionName) {
         case 'registry': return gateway;
+        case 'version': return node.version ?? Promise.reject(new Error('reverted'));
         case 'name': return node.name;
         case 'infoOf': return [app, keyId, 1n, 9n];
         case 'statusOf': return [2, 1, 1, 0n, 0n]; // fulfilled

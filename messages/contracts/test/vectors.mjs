@@ -1,11 +1,12 @@
 // Writes test/Vectors.sol: keys, ciphertexts and signatures made by @dfinity/vetkeys and @noble/curves, so
 // that the contracts are tested against independent code. Deterministic: every secret is a hash of
-// its name. Also writes src/testing/G2Lines.sol, which the pairing of tests needs. Run by `node test/vectors.mjs`.
+// its name. Also writes src/testing/G2Lines.sol, which the pairing of tests needs, and random numbers for Go
+// and Solidity, crypto/vetkd/testdata/numbers.json. Run by `node test/vectors.mjs`.
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { bls12_381 as bls } from '@noble/curves/bls12-381.js';
 import { keccak_256 } from '@noble/hashes/sha3';
-import { IbeCiphertext, IbeIdentity, IbeSeed, MasterPublicKey, augmentedHashToG1, hashToScalar } from '@dfinity/vetkeys';
+import { IbeCiphertext, IbeIdentity, IbeSeed, MasterPublicKey, VrfOutput, augmentedHashToG1, hashToScalar } from '@dfinity/vetkeys';
 import { derivedKeyOf, inputIdOf } from '../client/index.mjs';
 
 const APP_DST = 'ic-vetkd-bls12-381-g2-canister-id';
@@ -79,6 +80,23 @@ const sealed = stream('sealed', 300);
 const sealedKey = derivedKeyOf({ mpk: hex(mpk), ...names });
 const sealedSeed = IbeSeed.fromBytes(keccak_256(concat(inputId, sealed)));
 const ciphertext = IbeCiphertext.encrypt(sealedKey, IbeIdentity.fromBytes(inputId), sealed, sealedSeed).serialize();
+
+/** The number that the app draws for the owner with a salt, in the block after `parent`, as VrfOutput computes it. */
+const [keyId, parent] = [keccak_256(utf8('key one')), sha('parent')];
+function drawn(chosen) {
+  const salt = keccak_256(concat(raw(chosen.toString(16).padStart(64, '0')), keyId, parent));
+  const id = keccak_256(concat(keccak_256(utf8('kmsgateway/number/v1')), inputIdOf({ ...names, salt })));
+  const random = utf8('kmsgateway/random/v1');
+  const key = appKey.deriveSubKey(random);
+  const tweak = hashToScalar(lp(mpk, appId), APP_DST) + hashToScalar(lp(appKey.publicKeyBytes(), random), CONTEXT_DST);
+  const point = bls.G1.Point.fromBytes(augmentedHashToG1(key, id).toRawBytes(true)).multiply((secret + tweak) % order);
+  const number = VrfOutput.deserialize(concat(point.toBytes(true), key.publicKeyBytes(), id)).output(); // verifies it
+  return { salt, id, handle: keccak_256(concat(id, keyId, new Uint8Array(96))), signature: point.toBytes(false), number };
+}
+const numbers = JSON.stringify({
+  chain: Number(CHAIN_ID), gateway: raw(GATEWAY), app: raw(names.app), owner: raw(names.owner), mpk, keyId, parent,
+  numbers: [0, 1, 2, 3].map(drawn),
+}, (_, value) => (value instanceof Uint8Array ? `0x${hex(value)}` : value), 1);
 
 /** A point of the curve E2 outside the subgroup of order r: the first x = 0, 1, 2 ... that gives one. */
 function outsideSubgroup() {
@@ -189,7 +207,10 @@ library G2Lines {
 }
 `;
 
-for (const [name, content] of [['Vectors.sol', text], ['../src/testing/G2Lines.sol', constants]]) {
+const files = {
+  'Vectors.sol': text, '../src/testing/G2Lines.sol': constants, '../../../crypto/vetkd/testdata/numbers.json': `${numbers}\n`,
+};
+for (const [name, content] of Object.entries(files)) {
   const target = new URL(name, import.meta.url);
   // Others may read the file now, so write only a change.
   if (!existsSync(target) || readFileSync(target, 'utf8') !== content) writeFileSync(target, content);

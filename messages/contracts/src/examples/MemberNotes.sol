@@ -19,6 +19,7 @@ contract MemberNotes is GatewayClient, IReadRule {
     IBalances public immutable token;
 
     constructor(IGateway gateway_, IBalances token_) GatewayClient(gateway_) {
+        _requireNumbersAndRules();
         token = token_;
     }
 

@@ -89,6 +89,14 @@ library BLS {
         if (!ok) return "";
     }
 
+    /// @notice The compressed form (48 bytes) of a canonical point of G1 that is not infinity.
+    function compressedG1(bytes memory point) internal pure returns (bytes memory) {
+        (uint256 xHi, uint256 xLo, uint256 hi, uint256 lo) =
+            abi.decode(point, (uint256, uint256, uint256, uint256));
+        uint256 flags = hi > HALF_HI || (hi == HALF_HI && lo > HALF_LO) ? 0xa0 << 120 : 0x80 << 120;
+        return abi.encodePacked(uint128(flags | xHi), xLo);
+    }
+
     /*//////////////////////////////////////////////////////////////
                               POINTS OF G2
     //////////////////////////////////////////////////////////////*/

@@ -2,8 +2,10 @@
 pragma solidity ^0.8.28;
 
 import {IGateway} from "../IGateway.sol";
+import {IKMSRegistry} from "../IKMSRegistry.sol";
 import {Outcome, Status, Verdict} from "../Messages.sol";
 import {Digests} from "./Digests.sol";
+import {Numbers} from "./Numbers.sol";
 import {Opening} from "./Opening.sol";
 
 /// @notice Outcomes with verified openings, in the form that the callback receives.
@@ -34,11 +36,12 @@ library Outcomes {
     }
 
     /// @notice Verifies every opening. Reverts on a false one, and on a rejection that carries data.
-    function check(bytes32 keyId, bytes32[] memory handles, Outcome[] calldata outcomes)
-        internal
-        view
-        returns (Checked memory checked)
-    {
+    function check(
+        IKMSRegistry registry,
+        bytes32 keyId,
+        bytes32[] memory handles,
+        Outcome[] calldata outcomes
+    ) internal view returns (Checked memory checked) {
         uint256 count = outcomes.length;
         checked.handles = handles;
         checked.statuses = new Status[](count);
@@ -49,7 +52,9 @@ library Outcomes {
             Outcome calldata outcome = outcomes[i];
             bytes memory plaintext = outcome.plaintext;
             if (outcome.status == Status.OPENED) {
-                if (!opens(keyId, outcome, plaintext)) revert IGateway.GatewayOpeningInvalid(handles[i]);
+                if (!opens(registry, keyId, outcome, plaintext)) {
+                    revert IGateway.GatewayOpeningInvalid(handles[i]);
+                }
                 ++checked.opened;
             } else if (outcome.status == Status.NONE || plaintext.length != 0) {
                 revert IGateway.GatewayOutcomeInvalid(handles[i]);
@@ -65,12 +70,18 @@ library Outcomes {
 
     /// @notice Whether the outcome belongs to its handle under `keyId` and is a correct opening. The handle binds
     /// key, identity, c1, c2 || c3 and the plaintext's length.
-    function opens(bytes32 keyId, Outcome calldata outcome, bytes memory plaintext)
+    /// @dev Only here does the gateway tell a random number from a secret: no ciphertext hashes to zero.
+    function opens(IKMSRegistry registry, bytes32 keyId, Outcome calldata outcome, bytes memory plaintext)
         internal
         view
         returns (bool)
     {
         bytes memory c1 = outcome.c1;
+        if (outcome.restHash == 0) {
+            if (outcome.handle != Digests.handle(outcome.inputId, keyId, 0, 0, 0)) return false;
+            return plaintext.length == Numbers.SIZE
+                && registry.verifyNumber(keyId, outcome.inputId, c1, bytes32(plaintext));
+        }
         bytes32 handle =
             Digests.handle(outcome.inputId, keyId, keccak256(c1), outcome.restHash, plaintext.length);
         return handle == outcome.handle && Opening.isValid(outcome.seed, plaintext, c1);

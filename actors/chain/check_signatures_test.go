@@ -72,7 +72,7 @@ func TestInvalidAttestationsAreFoundInABatch(t *testing.T) {
 	for n := range uint64(9) {
 		batch = append(batch, q.reject(n+1))
 	}
-	if invalid := config.checkAttestations(batch); len(invalid) != 0 {
+	if invalid := config.checkSignatures(batch); len(invalid) != 0 {
 		t.Fatalf("valid attestations were rejected: %v", invalid)
 	}
 	batch[2].Attestation = batch[3].Attestation
@@ -82,7 +82,7 @@ func TestInvalidAttestationsAreFoundInABatch(t *testing.T) {
 	batch[8].Attestation = nil
 	want := map[uint64]messages.Code{3: messages.CodeOutcomeMismatch,
 		6: messages.CodeOutcomeMismatch, 7: messages.CodeMalformedInput, 8: messages.CodeUnknownKey}
-	invalid := config.checkAttestations(batch)
+	invalid := config.checkSignatures(batch)
 	for _, settle := range batch {
 		id := settle.Requested.Request
 		if got := invalid[id]; got == nil && want[id.Number] != "" ||
