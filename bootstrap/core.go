@@ -154,6 +154,9 @@ func (c *Core) Leader() string { return c.ledger.LeaderName() }
 // Ledger returns this node's replica.
 func (c *Core) Ledger() *ledger.Ledger { return c.ledger }
 
+// TimeKeys returns what makes the keys of minutes on this node.
+func (c *Core) TimeKeys() *timekeys.Keys { return c.timeKeys }
+
 // Health returns the health of every component.
 func (c *Core) Health() []messages.Health {
 	components := []messages.Health{c.withOldVoters(c.ledger.Health()), c.store.Health(),

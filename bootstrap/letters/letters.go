@@ -137,17 +137,7 @@ func (l Letter) key(ctx context.Context, node anyNode, master bls.PublicKey) (
 	if err := node.Get(ctx, path, &response); err != nil {
 		return key, err
 	}
-	derived, err := vetkd.DeriveTime(master, 0)
-	if err != nil {
-		return key, err
-	}
-	id := vetkd.TimeID(l.Time)
-	hash, err := derived.Hash(id[:])
-	if err != nil {
-		return key, err
-	}
-	key, err = bls.ParseSignature(response.Signature)
-	if err != nil || !bls.Verify(derived.Key(), hash, key) {
+	if key, err = vetkd.VerifyTime(master, 0, l.Time, response.Signature); err != nil {
 		return key, errors.New("the node returns a false key for this time: ask another one")
 	}
 	return key, nil

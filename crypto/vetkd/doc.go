@@ -7,7 +7,7 @@
 //
 //	NewAppID, DerivePurpose      derive a contract's key for a purpose
 //	Derive                       the same for any bytes, for test vectors and tools
-//	DeriveTime, TimeID           key and identity of what is sealed until a time
+//	DeriveTime, TimeID           key and identity of what is sealed until a time; see VerifyTime
 //	Derived.Hash                 H(dpk, id), the point that parties sign
 //	SignShare                    one party's share, from its secret, a derived key and an identity
 //	Encrypt, ParseCiphertext     identity-based encryption

@@ -17,10 +17,7 @@ func TestTimeKeyVector(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	signature, err := bls.ParseSignature(decoded("99a48a406f305be7fb455c3541cfe192a9f4449821f8a9e351a68c63af3b1818d87222e67a8ae72613677674c8535fdf"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	signature := decoded("99a48a406f305be7fb455c3541cfe192a9f4449821f8a9e351a68c63af3b1818d87222e67a8ae72613677674c8535fdf")
 	for _, row := range []struct {
 		name           string
 		chain, seconds uint64
@@ -30,13 +27,7 @@ func TestTimeKeyVector(t *testing.T) {
 		{"the next minute", chain, seconds + 60, false},
 		{"letters", 0, seconds, false},
 	} {
-		derived, err := vetkd.DeriveTime(master, row.chain)
-		if err != nil {
-			t.Fatal(err)
-		}
-		id := vetkd.TimeID(row.seconds)
-		hash, err := derived.Hash(id[:])
-		if err != nil || bls.Verify(derived.Key(), hash, signature) != row.valid {
+		if _, err := vetkd.VerifyTime(master, row.chain, row.seconds, signature); (err == nil) != row.valid {
 			t.Errorf("%s: want valid = %v; %v", row.name, row.valid, err)
 		}
 	}

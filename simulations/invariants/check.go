@@ -65,6 +65,8 @@ func All() []Invariant {
 			alarmsCalledOnce},
 		{13, "one number a handle", "every settlement of a random number has the one that the key " +
 			"gives its handle", nothing, oneNumber},
+		{14, "time keys on time", "no quorum signs the key of a minute before it, and every key that " +
+			"is asked for comes", nothing, timeKeysOnTime},
 	}
 }
 

@@ -354,7 +354,7 @@ func TestPendingRequestsAreCheckedByDeadline(t *testing.T) {
 // times.
 func TestMissingEvidenceIsNotChecked(t *testing.T) {
 	want := map[int]Status{1: Held, 2: Held, 3: Held, 4: NotChecked, 5: Held, 6: NotChecked,
-		7: NotChecked, 8: NotChecked, 10: NotChecked, 11: Held, 12: Held, 13: Held}
+		7: NotChecked, 8: NotChecked, 10: NotChecked, 11: Held, 12: Held, 13: Held, 14: Held}
 	for _, v := range Evaluate(demoHistory(t)) {
 		if v.Status != want[v.Invariant] || (v.Status == NotChecked) != (v.Missing != "") {
 			t.Errorf("invariant %d is %s, %q", v.Invariant, v.Status, v.Missing)

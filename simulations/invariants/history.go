@@ -15,6 +15,7 @@ type History struct {
 	Ended       []messages.Ended     // outcomes on the canonical chain at the end
 	Keys        []messages.KeyInfo
 	Gateway     messages.Address
+	TimeKeys    []TimeKey // that readers have waited for
 
 	Served            []Served        // by every party and node, each time that it changed
 	Ledgers           []Ledger        // one for each node

@@ -24,12 +24,13 @@ const (
 	modeReadOnlyDisk mode = "read-only-disk"     // all writes fail
 	modePowerLoss    mode = "power-loss"         // crash that loses what was not synced
 	modeSyncError    mode = "sync-error"         // the next sync fails
-	modeClockSkew    mode = "clock-skew"         // delay is added to the clock
+	modeClockSkew    mode = "clock-skew"         // delay is added to the clock; a party restarts
 	modeSilent       mode = "silent"             // a party does not respond
 	modeSlow         mode = "slow"               // a party responds with a delay
 	modeWrongShare   mode = "wrong-share"        // a party sends invalid shares
 	modeResharing    mode = "resharing"          // the key is handed over to these parties
 	modeReorg        mode = "reorg"              // replaces depth blocks
+	modeTimeJump     mode = "time-jump"          // delay is added to the times of all later blocks
 	modePause        mode = "pause"              // governance pauses all releases
 	modeDeny         mode = "deny"               // governance puts the app on the deny list
 	modeStuck        mode = "stuck-transactions" // a node's transactions stay in the pool
@@ -82,12 +83,13 @@ func modes() map[mode]modeSpec {
 		modeReadOnlyDisk: {target: nodes, kind: simulator.FaultDiskReadOnly},
 		modePowerLoss:    {target: hosts, kind: simulator.FaultPowerLoss},
 		modeSyncError:    {target: hosts, instant: true, kind: simulator.FaultSyncError},
-		modeClockSkew:    {target: nodes, delay: true, kind: simulator.FaultClockSkew},
+		modeClockSkew:    {target: hosts, delay: true, kind: simulator.FaultClockSkew},
 		modeSilent:       {target: parties, kind: simulator.FaultSilent},
 		modeSlow:         {target: parties, delay: true, kind: simulator.FaultSlow},
 		modeWrongShare:   {target: parties, kind: simulator.FaultWrong},
 		modeResharing:    {target: parties, instant: true, kind: simulator.FaultReshare},
 		modeReorg:        {depth: true, instant: true, kind: simulator.FaultReorg},
+		modeTimeJump:     {delay: true, instant: true, kind: simulator.FaultTimeJump},
 		modePause:        {kind: simulator.FaultPause},
 		modeDeny:         {kind: simulator.FaultDeny},
 		modeStuck:        {target: nodes, kind: simulator.FaultStuck},

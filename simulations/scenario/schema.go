@@ -72,6 +72,7 @@ func descriptions() map[string]string {
 		"ChainPlan.Nodes":      "confirmations that nodes wait for",
 		"ChainPlan.Parties":    "confirmations that parties wait for",
 		"Load.Handles":         "ciphertexts of each request",
+		"Load.Minutes":         "whose time keys readers wait for, from the next whole minute on",
 		"TallyPlan.Count":      "secret votes; they need keys.members",
 		"TallyPlan.Ballots":    "of each tally; the sum of fewer than 5 is not decrypted",
 		"TallyPlan.Closes":     "when the first tally closes",

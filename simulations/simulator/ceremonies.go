@@ -81,7 +81,7 @@ func (p *Party) takePart(running *partyProcess, c *client) error {
 			Endpoints: []string{endpointOf(p.host)}, Agree: 1},
 		Settings: s.plan.Keys.settings(), Development: true,
 		Serve: func(served []messages.ServedKey) error { return p.serveKeys(running.party, served) },
-		Party: p.info.Index, Publish: s.history.publisher(p.host), Clock: time.Now, Rand: s.entropy})
+		Party: p.info.Index, Publish: s.history.publisher(p.host), Clock: p.clock(), Rand: s.entropy})
 	return err
 }
 

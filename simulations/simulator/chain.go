@@ -21,8 +21,10 @@ const (
 func (p ChainPlan) period() time.Duration { return cmp.Or(p.Period, time.Second) }
 
 // newChain returns a chain in virtual time. Chains with different names share no block.
-func newChain(plan ChainPlan, deployed *contract, name string) *chaintest.Chain {
-	return chaintest.NewChainWith(chaintest.Options{Name: name, Clock: time.Now,
+func (s *simulation) newChain(name string) *chaintest.Chain {
+	plan, deployed := s.plan.Chain, s.contract
+	clock := func() time.Time { return time.Now().Add(time.Duration(s.blocksAhead.Load())) }
+	return chaintest.NewChainWith(chaintest.Options{Name: name, Clock: clock,
 		BlockTime: plan.period(), Safe: cmp.Or(plan.Safe, 4), Finalized: cmp.Or(plan.Finalized, 8),
 		Attested: deployed.attested, Proven: deployed.proven, Append: appendEntry})
 }

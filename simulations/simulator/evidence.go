@@ -12,7 +12,7 @@ import (
 func (h History) Evidence() invariants.History {
 	e := invariants.History{Canonical: h.Requested, Settlements: h.Settlements, Ended: h.Outcomes,
 		Keys: h.Keys, Served: h.Served, Gateway: h.Gateway, Healed: h.Healed, Finished: h.Ended,
-		Broadcasts: h.Broadcasts, Mined: h.Mined, Totals: h.Totals}
+		Broadcasts: h.Broadcasts, Mined: h.Mined, TimeKeys: h.TimeKeys, Totals: h.Totals}
 	for _, published := range h.Facts {
 		e.Facts = append(e.Facts, published.Fact)
 	}

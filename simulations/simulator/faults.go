@@ -105,6 +105,10 @@ func (s *simulation) runChainFault(f Fault) {
 		s.chain.Reorg(f.Depth, f.Keep)
 		return
 	}
+	if f.Kind == FaultTimeJump {
+		s.blocksAhead.Add(int64(f.Delay))
+		return
+	}
 	heal := s.addChainFault(chainFault{Paused: f.Kind == FaultPause, Denied: f.Kind == FaultDeny})
 	if f.For > 0 && s.sleep(f.For) {
 		s.recordError(heal())
@@ -352,10 +356,11 @@ func onDisk(fault func(Fault) diskFault) injector {
 }
 
 func skew(s *simulation, f Fault, host string) func() error {
-	n := s.node(host)
-	if n == nil {
-		return nothing
+	if p := s.party(host); p != nil {
+		s.recordError(p.restartSkewed(f.Delay))
+		return func() error { return p.restartSkewed(-f.Delay) }
 	}
+	n := s.node(host)
 	n.skew.Add(int64(f.Delay))
 	return withoutError(func() { n.skew.Add(-int64(f.Delay)) })
 }

@@ -40,6 +40,8 @@ type History struct {
 	Served  []invariants.Served // what nodes and parties used, each time that it changed
 	Gateway messages.Address
 
+	TimeKeys []invariants.TimeKey // that readers have waited for
+
 	Ledgers []Ledger // one for each node, in the order of the plan
 	Errors  []string // of the simulator itself; there should be none
 }
@@ -90,6 +92,7 @@ type recorder struct {
 	votes     map[messages.Hash]vote // by transaction
 	faults    []InjectedFault
 	served    []invariants.Served
+	timeKeys  []invariants.TimeKey
 	errors    []string
 	logs      map[uint64]raft.Log // as the first node that applied each one had it
 }

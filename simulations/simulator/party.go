@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"google.golang.org/grpc"
@@ -55,6 +56,7 @@ type Party struct {
 
 	identity ed25519.PrivateKey
 	faults   faultSet[partyFault]
+	skew     atomic.Int64 // nanoseconds that the clock of its next process is ahead
 
 	starting semaphore // held while a process starts or stops
 	mu       sync.Mutex
@@ -66,6 +68,7 @@ type Party struct {
 type partyProcess struct {
 	process *Process
 	party   *party.Party
+	server  wire.PartyServer
 	vault   *vault.Vault
 	member  *ceremony.Member // nil if a dealer has made the key
 	log     *keyWatch        // as well
@@ -135,7 +138,7 @@ func (p *Party) Start() error {
 			Tallies: view}},
 		Vault:   opened,
 		Journal: filepath.Join(p.dir, "journal.db"), Identity: p.identity, Deriver: s.derive,
-		System: s.system, Publish: s.history.publisher(p.host), Clock: time.Now, Rand: s.entropy,
+		System: s.system, Publish: s.history.publisher(p.host), Clock: p.clock(), Rand: s.entropy,
 		Authorize: func(context.Context) (string, error) { return "node", nil }, AllowBlinded: true}
 	if s.plan.Keys.Members == 0 {
 		config.Keys = []messages.ServedKey{{Info: s.key}}
@@ -153,7 +156,8 @@ func (p *Party) Start() error {
 	s.history.recordKeys(p.host, infosOf(running.party.Keys()))
 	var captured registrar
 	running.party.Register(&captured)
-	server, process := captured.server, running.process
+	running.server = captured.server
+	server, process := running.server, running.process
 	process.Handle(wire.Party_SignShares_FullMethodName,
 		serve(p, process, server.SignShares, p.corruptShares))
 	process.Handle(wire.Party_SignOutcomes_FullMethodName,
@@ -162,6 +166,8 @@ func (p *Party) Start() error {
 		serve(p, process, server.SignUserShares, p.corruptUserShares))
 	process.Handle(wire.Party_DecryptSum_FullMethodName,
 		serve(p, process, server.DecryptSum, p.corruptSum))
+	process.Handle(wire.Party_SignTime_FullMethodName,
+		serve(p, process, server.SignTime, p.corruptTime))
 	process.Handle(wire.Party_SignCanary_FullMethodName,
 		serve(p, process, server.SignCanary, p.corruptCanary))
 	process.Handle(wire.Party_NextEntry_FullMethodName,

@@ -74,6 +74,7 @@ type Load struct {
 	Handles  int           `yaml:"handles" validate:"min=1,max=16"` // 0 means 1
 	Quorum   int           `yaml:"quorum" validate:"min=0,max=100000"`
 	Numbers  int           `yaml:"numbers" validate:"min=0,max=100000"`
+	Minutes  int           `yaml:"minutes" validate:"min=0,max=1000"`
 	Tallies  TallyPlan     `yaml:"tallies"`
 	Alarms   AlarmPlan     `yaml:"alarms"`
 }
@@ -94,7 +95,7 @@ const (
 	FaultDiskReadOnly Kind = "disk-read-only" // nodes
 	FaultPowerLoss    Kind = "power-loss"     // nodes, parties: a crash that loses what was not synced
 	FaultSyncError    Kind = "sync-error"     // nodes, parties: the next sync fails; has no duration
-	FaultClockSkew    Kind = "clock-skew"     // nodes; Delay is added to their clocks
+	FaultClockSkew    Kind = "clock-skew"     // nodes, parties; Delay is added to their clocks
 	FaultSilent       Kind = "silent"         // parties do not respond
 	FaultSlow         Kind = "slow"           // parties, Delay
 	FaultWrong        Kind = "wrong-share"    // parties
@@ -102,6 +103,7 @@ const (
 	FaultReplay       Kind = "replay"         // parties return the response to an earlier call
 	faultHalf         Kind = "half"           // parties return half of a response
 	FaultReorg        Kind = "reorg"          // Depth, Keep; has no duration
+	FaultTimeJump     Kind = "time-jump"      // Delay is added to block times for good; has no duration
 	FaultPause        Kind = "pause"          // governance pauses all releases
 	FaultDeny         Kind = "deny"           // governance puts the app on the deny list
 	FaultStuck        Kind = "stuck"          // nodes: their transactions stay in the pool
@@ -157,13 +159,14 @@ type Fault struct {
 
 // ofChain reports whether the fault concerns the chain and no host.
 func (f Fault) ofChain() bool {
-	return f.Kind == FaultReorg || f.Kind == FaultPause || f.Kind == FaultDeny
+	return f.Kind == FaultReorg || f.Kind == FaultPause || f.Kind == FaultDeny ||
+		f.Kind == FaultTimeJump
 }
 
 // ends returns when the fault is over, false if it lasts until the end of the run.
 func (f Fault) ends() (time.Duration, bool) {
 	return f.At + f.For, f.For > 0 || f.Kind == FaultReorg || f.Kind == FaultReshare ||
-		f.Kind == FaultSyncError
+		f.Kind == FaultSyncError || f.Kind == FaultTimeJump
 }
 
 // PartyName returns the host name of a party.

@@ -83,6 +83,7 @@ func (s *simulation) run() History {
 	s.work.Go(s.submitPermits)
 	s.submitTallies()
 	s.bookAlarms()
+	s.askForTimeKeys()
 	for _, fault := range s.plan.Faults {
 		s.schedule(fault)
 	}
@@ -96,7 +97,7 @@ func (s *simulation) run() History {
 	}
 	s.waitUntil(s.plan.Horizon, func() bool {
 		return time.Since(began) > max(healed, loaded) && s.chain.Pending() == 0 && s.idle() &&
-			s.handovers.Load() == 0
+			s.handovers.Load() == 0 && s.readers.Load() == 0
 	})
 	for _, n := range s.nodes {
 		n.recordLedger()
@@ -138,7 +139,7 @@ func (s *simulation) collect(began time.Time) History {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	h.Facts, h.Submitted = slices.Clone(r.facts), slices.Clone(r.submitted)
-	h.Served = slices.Clone(r.served)
+	h.Served, h.TimeKeys = slices.Clone(r.served), slices.Clone(r.timeKeys)
 	h.Faults, h.Errors = slices.Clone(r.faults), slices.Clone(r.errors)
 	return h
 }

@@ -66,9 +66,11 @@ type simulation struct {
 	regions   map[string]messages.Region
 	drives    map[string]*drive // by host; none unless the plan is on files
 
-	registered atomic.Pointer[[]actors.RegisteredKey] // that the parties have made
-	handovers  atomic.Int32                           // that are planned or in progress
-	agreed     atomic.Bool                            // operators hand a key over
+	registered  atomic.Pointer[[]actors.RegisteredKey] // that the parties have made
+	handovers   atomic.Int32                           // that are planned or in progress
+	readers     atomic.Int32                           // who wait for a time key
+	blocksAhead atomic.Int64                           // nanoseconds that the times of blocks are ahead
+	agreed      atomic.Bool                            // operators hand a key over
 
 	chainFaults faultSet[chainFault]
 	applying    sync.Mutex // held while the chain is configured for its faults
@@ -99,6 +101,9 @@ func (r *lockedReader) Read(into []byte) (int, error) {
 func New(dir string, seed uint64, plan Plan) (*simulation, error) {
 	if err := plan.Validate(); err != nil {
 		return nil, err
+	}
+	if plan.Load.Minutes > 0 {
+		awaitFirstTime(seed)
 	}
 	var key [32]byte
 	for i := range key {
@@ -164,7 +169,7 @@ func (s *simulation) build() error {
 			return err
 		}
 	}
-	s.chain = newChain(s.plan.Chain, s.contract, "")
+	s.chain = s.newChain("")
 	for i, region := range t.Parties {
 		index := messages.PartyIndex(i + 1)
 		s.addHost(PartyName(index), region)
@@ -213,7 +218,7 @@ func (s *simulation) partyInfos() (infos []messages.PartyInfo) {
 // addHost puts a host and its chain endpoint into a region.
 func (s *simulation) addHost(host string, region messages.Region) {
 	s.regions[host], s.regions[endpointOf(host)] = region, region
-	foreign := newChain(s.plan.Chain, s.contract, endpointOf(host))
+	foreign := s.newChain(endpointOf(host))
 	s.endpoints[host], _ = serveChain(s.network, endpointOf(host), s.chain, foreign)
 }
 
