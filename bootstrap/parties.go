@@ -138,8 +138,7 @@ func (n *Node) startMirror(clock messages.Clock) {
 	}
 	n.mirror = mirror.Start(mirror.Config{Path: filepath.Join(n.cfg.Node.Data, "audit.db"),
 		Parties: n.keySet.AllParties, Publish: n.telemetry.Publish, Clock: clock,
-		TimeJumps: config.IsDevChain(n.cfg.Chain.ID),
-		RPC:       rpc, Node: n.cfg.Node.Name, Others: others,
+		RPC: rpc, Node: n.cfg.Node.Name, Others: others,
 		Read: func(ctx context.Context, party messages.PartyInfo, address, path string, size uint64) (
 			content []byte, next map[string][]byte, err error) {
 			client, err := n.partyClients.client(party, address)

@@ -68,7 +68,7 @@ func (c *Comparison) Add(party messages.PartyIndex, log string, number uint64, e
 	if err != nil {
 		return
 	}
-	if statement.TimeKey != (messages.TimeKey{}) { // the chain has no request for it
+	if statement.ofTimeKey() {
 		c.times = append(c.times, timeLeaf{party, leafPlace{log, number}, statement})
 		return
 	}

@@ -26,7 +26,10 @@ type Statement struct {
 	Delegator messages.Address   `json:"delegator,omitzero"` // whose access the reader used
 	Block     messages.Height    `json:"block"`              // final block by which the party decided
 	Time      int64              `json:"time"`               // of the party's clock, in Unix seconds
-	TimeKey   messages.TimeKey   `json:"timeKey,omitzero"`   // if the release was that of a time key
+
+	// The release of a time key names that key, and the hash of Block.
+	TimeKey   messages.TimeKey `json:"timeKey,omitzero"`
+	BlockHash messages.Hash    `json:"blockHash,omitzero"`
 }
 
 func parseStatement(b []byte) (s Statement, err error) {
@@ -68,7 +71,10 @@ func (n nonces) open(identity messages.Hash, part string, content []byte) []byte
 // a release to a user, so that nobody learns which ciphertexts somebody read together. Before a
 // public one, a notice may say how many were not logged.
 func (n nonces) leavesOf(r Release) (leaves []unnumbered, openings [][]byte, err error) {
-	statement := Statement{Request: r.Request, Block: r.Final, Time: r.Time, TimeKey: r.TimeKey}
+	statement := Statement{Request: r.Request, Block: r.Final, Time: r.Time}
+	if r.TimeKey != (messages.TimeKey{}) {
+		statement.TimeKey, statement.BlockHash = r.TimeKey, r.Block.Hash
+	}
 	permit, toUser, err := r.User()
 	if err != nil {
 		return nil, nil, err

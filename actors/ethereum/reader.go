@@ -272,10 +272,11 @@ func (c *Client) Head(ctx context.Context, at messages.Height) (chain.Head, erro
 	return headOf(head), nil
 }
 
-// BlockTime reads the time of the canonical block at a height, in Unix seconds, as Head does.
-func (c *Client) BlockTime(ctx context.Context, at messages.Height) (uint64, error) {
+// BlockTime reads the hash of the canonical block at a height and its time in Unix seconds, as Head
+// does.
+func (c *Client) BlockTime(ctx context.Context, at messages.Height) (messages.Hash, uint64, error) {
 	head, err := c.Head(ctx, at)
-	return head.Time, err
+	return head.Ref.Hash, head.Time, err
 }
 
 // BlockAt returns the canonical block at a height, on which a quorum agrees. It reads nothing if

@@ -16,7 +16,9 @@ var timeRate = RateLimit{Rate: 32, Burst: 256}
 // timeKey is the kind of requests for the share of a time key.
 type timeKey struct {
 	vetKey
-	block messages.BlockRef // the final one whose time decides; zero at first. Belongs to the core.
+	// The core writes these, and the worker reads them.
+	block   messages.BlockRef // the final one whose time decides; zero at first
+	decided int64             // the machine's time of the decision, in Unix seconds
 }
 
 func newTimeTask(s *settings, a messages.SignTime) *task {
@@ -49,7 +51,8 @@ func (k *timeKey) missing(c *core, t *task, view *chainView) *read {
 // decide applies the pause, but not the deny list: one key serves all apps.
 func (k *timeKey) decide(c *core, t *task, view *chainView) (journal.Record, error) {
 	final, _ := view.headers.get(k.block)
-	now := clocks{block: final.time, machine: uint64(max(c.now.Unix(), 0))}
+	k.decided = c.now.Unix()
+	now := clocks{block: final.time, machine: uint64(max(k.decided, 0))}
 	if c.deployments[t.Request.Chain].TrustBlockTime {
 		now.machine = now.block
 	}
@@ -95,10 +98,11 @@ func (*timeKey) sign(s *settings, t *task) (messages.Signed, error) {
 	return messages.Signed{Kind: messages.ShareOfTime, Shares: [][]byte{encoded[:]}}, nil
 }
 
-// entry is that of a release to everybody, so that older versions can read it and its leaf.
-func (*timeKey) entry(s *settings, t *task) (*audit.Release, error) {
+// entry is that of a release to everybody, so that older versions can read it and its leaf. It has
+// the time that was checked: a clock that is set back now would accuse the party.
+func (k *timeKey) entry(s *settings, t *task) (*audit.Release, error) {
 	release := s.entryOf(t)
-	release.TimeKey, release.Unlogged = t.about.TimeKey, s.unlogged.take()
+	release.TimeKey, release.Time, release.Unlogged = t.about.TimeKey, k.decided, s.unlogged.take()
 	release.Inputs = []audit.Input{{Handle: messages.Handle(t.Request.Digest),
 		Identity: t.Request.Digest}}
 	return release, nil

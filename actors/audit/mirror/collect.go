@@ -29,7 +29,7 @@ type chainReader interface {
 	Gateway() messages.Address
 	Final(context.Context) (messages.BlockRef, error)
 	RequestHistory(ctx context.Context, to messages.Height) ([]messages.Event, error)
-	BlockTime(context.Context, messages.Height) (uint64, error)
+	BlockTime(context.Context, messages.Height) (messages.Hash, uint64, error)
 }
 
 // Collect fills a folder for CheckFolder with all logs that the node has, and the requests of the
@@ -178,7 +178,7 @@ func (c *collection) collect(ctx context.Context) error {
 			}
 		}
 		requests.Block, requests.Saved = now.Block, time.Now().Unix()
-		if requests.BlockTimes, err = c.blockTimes(ctx, now.Block); err != nil {
+		if requests.TimeBlocks, err = c.timeBlocks(ctx, now.Block); err != nil {
 			return err
 		}
 		receipts, err := c.node.Receipts(ctx)
@@ -189,20 +189,21 @@ func (c *collection) collect(ctx context.Context) error {
 	}
 }
 
-// blockTimes reads the times of the blocks by which parties have released time keys, up to the
-// final one.
-func (c *collection) blockTimes(ctx context.Context, final messages.Height) (
-	times map[messages.Height]uint64, err error) {
-	times = map[messages.Height]uint64{}
-	for _, block := range c.compared.TimeBlocks() {
-		if block > final {
+// timeBlocks reads the blocks by which parties have released time keys, up to the final one.
+func (c *collection) timeBlocks(ctx context.Context, final messages.Height) (
+	map[messages.Height]audit.TimedBlock, error) {
+	blocks := map[messages.Height]audit.TimedBlock{}
+	for _, at := range c.compared.TimeBlocks() {
+		if at > final {
 			break
 		}
-		if times[block], err = c.chain.BlockTime(ctx, block); err != nil {
-			return nil, err
+		hash, seconds, err := c.chain.BlockTime(ctx, at)
+		if err != nil {
+			return nil, fmt.Errorf("read block %d, by which a time key was released: %w", at, err)
 		}
+		blocks[at] = audit.TimedBlock{Hash: hash, Time: seconds}
 	}
-	return times, nil
+	return blocks, nil
 }
 
 // save writes all but the logs themselves.

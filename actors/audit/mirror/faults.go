@@ -21,20 +21,12 @@ type failure struct {
 	times int // in a row
 }
 
-// misdated returns what accuses a party of a new leaf, "" if nothing does. Its release may be dated
-// long before the last checkpoint, which was published without it: an honest party publishes within
-// seconds. Or it is that of a time key whose time is still to come.
-func (m *Mirror) misdated(number uint64, leaf []byte, published time.Time) string {
+// lateRelease returns what accuses a party of a new leaf whose release is dated long before a
+// checkpoint without it, "" if nothing does. An honest party publishes within seconds.
+func lateRelease(number uint64, leaf []byte, published time.Time) string {
 	read, err := audit.ReadLeaf(leaf)
-	if err != nil || read.Statement.Time <= 0 {
-		return ""
-	}
-	early := read.Statement.Early(0, m.config.Clock().Unix()+clockSkew)
-	if early != "" && !m.config.TimeJumps {
-		return fmt.Sprintf("leaf %d: %s", number, early)
-	}
 	at := time.Unix(read.Statement.Time, 0)
-	if published.IsZero() || published.Sub(at) <= stuckTime {
+	if err != nil || read.Statement.Time <= 0 || published.Sub(at) <= stuckTime {
 		return ""
 	}
 	return fmt.Sprintf("leaf %d is dated %s, but was not in the log at %s", number,

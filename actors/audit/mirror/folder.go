@@ -48,10 +48,10 @@ type chainRequests struct {
 	// Skipped is how many of these were decrypted, but are in too few logs, which proves nothing: some
 	// parties had no log yet, or have not published what is new.
 	Skipped int `json:"skipped,omitempty"`
-	// BlockTimes has the times of the final blocks by which parties have released time keys, and Saved
-	// is when the folder was filled, both in Unix seconds.
-	BlockTimes map[messages.Height]uint64 `json:"block_times,omitempty"`
-	Saved      int64                      `json:"saved,omitempty"`
+	// TimeBlocks has the final blocks by which parties have released time keys. Saved is when the
+	// folder was filled, in Unix seconds.
+	TimeBlocks map[messages.Height]audit.TimedBlock `json:"time_blocks,omitempty"`
+	Saved      int64                                `json:"saved,omitempty"`
 
 	KeyLog
 }
@@ -121,12 +121,13 @@ func CheckFolder(ctx context.Context, folder string) (c Comparison, err error) {
 	for _, check := range checks {
 		check.log.Cosigned = check.cosigned(checks)
 	}
-	c.Faults = append(c.Faults, compared.Early(requests.BlockTimes, func(log string, n uint64) int64 {
+	early, replaced := compared.Early(requests.TimeBlocks, func(log string, leaf uint64) int64 {
 		at := slices.IndexFunc(checks, func(check logCheck) bool { return check.log.Name == log })
-		return checks[at].seen(n)
-	})...)
+		return checks[at].seen(leaf)
+	})
 	faults, unproven := compared.Faults(requests.Requests)
-	c.Faults, c.Unproven = append(c.Faults, faults...), append([]audit.Fault{}, unproven...)
+	c.Faults = append(append(c.Faults, early...), faults...)
+	c.Unproven = append(append([]audit.Fault{}, replaced...), unproven...)
 	if c.Verified = len(c.Faults) == 0; !c.Verified {
 		return c, ErrFalse
 	}
@@ -178,12 +179,10 @@ func (c *logCheck) run(ctx context.Context, to *audit.Comparison) error {
 }
 
 // seen returns by when others had a leaf at the latest, in Unix seconds: the reader who has filled
-// the folder, the witnesses, or the chain in an anchor. Their clocks may be wrong by clockSkew.
+// the folder, or the chain in an anchor. Their clocks may be wrong by clockSkew. The times of
+// cosignatures do not count: fewer witnesses than the threshold could date an honest leaf back.
 func (c *logCheck) seen(leaf uint64) int64 {
 	seen := cmp.Or(c.requests.Saved, math.MaxInt64-clockSkew)
-	if !c.log.Cosigned.IsZero() {
-		seen = min(seen, c.log.Cosigned.Unix())
-	}
 	if at := slices.IndexFunc(c.anchors, func(a dkg.Anchor) bool { return a.Size > leaf }); at >= 0 {
 		seen = min(seen, int64(c.anchors[at].Time))
 	}

@@ -201,10 +201,10 @@ func (m *Mirror) update(ctx context.Context, log *mirrored, keys []byte, from pa
 	m.mu.Lock()
 	before, published := log.Fault, log.published
 	m.mu.Unlock()
-	misdated := ""
+	late := ""
 	changed, err := log.copy.update(ctx, keys, from, func(number uint64, leaf []byte) {
-		if misdated == "" {
-			misdated = m.misdated(number, leaf, published)
+		if late == "" && !published.IsZero() {
+			late = lateRelease(number, leaf, published)
 		}
 	})
 	if err != nil {
@@ -220,8 +220,8 @@ func (m *Mirror) update(ctx context.Context, log *mirrored, keys []byte, from pa
 	if before == "" && now.Fault != "" {
 		m.publish(ctx, now.Party, now.Fault)
 	}
-	if misdated != "" {
-		m.accuse(ctx, now.Party, misdated)
+	if late != "" {
+		m.accuse(ctx, now.Party, late)
 	}
 	return nil
 }

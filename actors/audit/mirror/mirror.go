@@ -47,9 +47,6 @@ type Config struct {
 	// Show shows a party the checkpoint of a copy that its log does not follow. It may be nil.
 	Show func(ctx context.Context, party messages.PartyInfo, address string, copied []byte) error
 
-	// TimeJumps says that parties may release time keys early, as on a chain for development.
-	TimeJumps bool
-
 	// RPC reaches the nodes that Others names, which are up. It is nil for a single node.
 	RPC    RPC
 	Node   string // name of this one
