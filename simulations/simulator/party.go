@@ -1,6 +1,7 @@
 package simulator
 
 import (
+	"bytes"
 	"context"
 	"crypto/ed25519"
 	"errors"
@@ -276,7 +277,9 @@ func (p *Party) falsify(
 	if signed == nil || !fault.Wrong && !fault.Epoch {
 		return
 	}
-	for _, share := range signed.Shares {
+	for i := range signed.Shares {
+		share := bytes.Clone(signed.Shares[i]) // the party keeps its answer, to send it again
+		signed.Shares[i] = share
 		switch {
 		case !fault.Wrong:
 		case signed.Kind == messages.ShareForReader:
