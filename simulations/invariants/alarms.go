@@ -3,7 +3,6 @@ package invariants
 import (
 	"fmt"
 	"slices"
-	"time"
 
 	"kmsgateway/messages"
 )
@@ -17,25 +16,24 @@ func noCallTimes(h History) string {
 
 func isAlarm(requested messages.Requested) bool { return requested.Kind == messages.KindAlarm }
 
-// alarmsCalledOnce checks invariant 12. An alarm that has not ended is left to invariants 1 and 10.
+// alarmsCalledOnce checks invariant 12, by the time of the blocks: it may be ahead of the true time.
+// An alarm that has not ended is left to invariants 1 and 10.
 func alarmsCalledOnce(h History) (violations []violation) {
-	calls, ended := map[messages.RequestID]int{}, map[messages.RequestID]time.Time{}
+	calls, ended := map[messages.RequestID][]uint64{}, map[messages.RequestID]bool{}
 	for _, settlement := range h.Settlements {
-		calls[settlement.Request]++
+		calls[settlement.Request] = append(calls[settlement.Request], settlement.Time)
 	}
 	for _, times := range h.RequestTimes {
-		ended[times.Request] = times.Ended
+		ended[times.Request] = !times.Ended.IsZero()
 	}
 	for _, alarm := range h.Canonical {
-		id, at := alarm.Request, ended[alarm.Request]
-		if !isAlarm(alarm) || at.IsZero() {
-			continue
-		}
-		if calls[id] != 1 {
-			violations = append(violations, violation{12, id, fmt.Sprintf("called %d times", calls[id])})
-		}
-		if early := time.Unix(int64(alarm.DueAt), 0).Sub(at); early > 0 {
-			violations = append(violations, violation{12, id, fmt.Sprintf("called %v early", early)})
+		switch id, at := alarm.Request, calls[alarm.Request]; {
+		case !isAlarm(alarm) || !ended[id]:
+		case len(at) != 1:
+			violations = append(violations, violation{12, id, fmt.Sprintf("called %d times", len(at))})
+		case at[0] < alarm.DueAt:
+			violations = append(violations,
+				violation{12, id, fmt.Sprintf("called %d s early", alarm.DueAt-at[0])})
 		}
 	}
 	return violations

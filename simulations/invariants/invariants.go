@@ -23,6 +23,7 @@ type Settlement struct {
 	Lengths     []int    // registered plaintext lengths in bytes, in the order of Outcomes
 	Attestation [48]byte // zero without an attestation
 	Total       uint64   // of a tally, which has no outcomes
+	Time        uint64   // of its block, in Unix seconds; 0 if it is not recorded
 }
 
 // Digest returns the digest of the outcomes that the quorum signs.

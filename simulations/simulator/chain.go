@@ -77,7 +77,9 @@ func (s *simulation) readChain(h *History) {
 	for _, b := range blocks {
 		h.Blocks[b.Head.Ref] = b.Made
 		for _, settle := range b.Settled {
-			h.Settlements = append(h.Settlements, s.contract.settlement(settle))
+			settlement := s.contract.settlement(settle)
+			settlement.Time = b.Head.Time
+			h.Settlements = append(h.Settlements, settlement)
 		}
 		for _, tx := range b.Txs {
 			if tx.Settlement() {
