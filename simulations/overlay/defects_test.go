@@ -46,6 +46,9 @@ var defects = []defect{
 	{"alarm-is-called-early", 12, "alarms.yaml", []edit{
 		after("actors/chain/chaintest/alarms.go", "verifyCall(settle messages.Settle, time uint64) error {", "if PLANTED { return nil };"),
 		after("cluster/ledger/state/admit.go", "max(s.time, e.Time)", "\nif PLANTED { s.time = e.Time + 5 }")}},
+	{"node-chooses-a-number", 13, "time", []edit{noProofs, {submitter, "tx, err := b.TxSender.Sign(draft)",
+		`for _, s := range draft.Settles { if o := s.Outcomes; PLANTED && len(o) > 0 && o[0].RestHash == (messages.Hash{}) {
+			o[0].Plaintext = make([]byte, 32) } }; tx, err := b.TxSender.Sign(draft)`}}},
 	{"party-believes-the-blocks-alone", 14, "sequencer.yaml", []edit{after("actors/party/time_key.go",
 		"check(key messages.TimeKey) error {", "if PLANTED { c.machine = c.block };")}},
 	{"snapshot-folder-is-not-synced", 0, "power-loss", []edit{after("cluster/ledger/store.go",
