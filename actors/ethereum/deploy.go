@@ -219,11 +219,11 @@ type deployTx struct {
 // estimate shows what the chain charges in proportion to these.
 const (
 	gasKeyLog     = 448_700
-	gasRegistry   = 4_586_700
-	gasGateway    = 4_971_000
+	gasRegistry   = 4_960_600
+	gasGateway    = 5_208_900
 	gasTally      = 4_658_900
 	gasAlarm      = 2_111_500
-	gasStageKey   = 521_000
+	gasStageKey   = 692_200
 	gasActivation = 32_300
 )
 
