@@ -40,7 +40,7 @@ func labelOf(name string, k uint64) Label {
 }
 
 func released(request, time int) Statement {
-	return Statement{Request: requestID(request), Handles: []messages.Handle{{byte(request)}}, Time: int64(time)}
+	return Statement{Request: requestID(request), Handles: []messages.Handle{{1, byte(request)}}, Time: int64(time)}
 }
 
 // replay returns the first error of a log.

@@ -55,10 +55,11 @@ func TestAlarmIsCalledBeforeItsTimeIsFinal(t *testing.T) {
 	}
 }
 
-// Such a chain has no block with the alarm's time until somebody sends a transaction.
+// Such a chain has no block with the alarm's time until somebody sends a transaction. That block
+// is not final, so the call does not depend on the dispatcher.
 func TestChainWithBlocksForTransactionsOnlyGetsOne(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		tc, dueAt := newAlarmCluster(t, 0, time.Hour, 0)
+		tc, dueAt := newAlarmCluster(t, 1, time.Hour, 0)
 		for seen := 0; time.Now().Unix() < int64(dueAt)+600; <-time.After(time.Second) {
 			if synctest.Wait(); tc.sends(1) > seen {
 				seen++
