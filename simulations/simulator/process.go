@@ -3,7 +3,6 @@ package simulator
 import (
 	"context"
 	"fmt"
-	"maps"
 	"net"
 	"slices"
 	"sync"
@@ -26,14 +25,13 @@ type Process struct {
 	mu       sync.Mutex // guards the fields below
 	handlers map[string]Handler
 	flows    map[string]*flow // of Send, by destination
-	conns    map[*conn]bool
-	incoming chan<- net.Conn // connections from others; nil refuses them
+	conns    []*conn          // no map: addresses would decide in which order they break
+	incoming chan<- net.Conn  // connections from others; nil refuses them
 }
 
 // Join starts a process on a host. The host's previous process must have left.
 func (n *Network) Join(name string) *Process {
-	p := &Process{name: name, net: n, handlers: map[string]Handler{}, flows: map[string]*flow{},
-		conns: map[*conn]bool{}}
+	p := &Process{name: name, net: n, handlers: map[string]Handler{}, flows: map[string]*flow{}}
 	p.ctx, p.cancel = context.WithCancel(context.Background())
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -45,7 +43,7 @@ func (n *Network) Join(name string) *Process {
 // neither sent nor handled any more. Further calls have no effect.
 func (p *Process) Leave() {
 	p.mu.Lock()
-	open := slices.Collect(maps.Keys(p.conns))
+	open := slices.Clone(p.conns)
 	p.mu.Unlock()
 	for _, c := range open {
 		_ = c.Close() // never fails

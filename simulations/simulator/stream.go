@@ -6,6 +6,7 @@ import (
 	"io"
 	"net"
 	"os"
+	"slices"
 	"sync"
 	"time"
 )
@@ -38,13 +39,13 @@ func connect(from, to *Process) (here, there *conn) {
 func (p *Process) addConn(c *conn) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.conns[c] = true
+	p.conns = append(p.conns, c)
 }
 
 func (p *Process) removeConn(c *conn) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	delete(p.conns, c)
+	p.conns = slices.DeleteFunc(p.conns, func(open *conn) bool { return open == c })
 }
 
 // notify wakes readers after a change. The caller holds mu.
