@@ -22,7 +22,12 @@ func runtimeEdits() []edit {
 		after("runtime/coro.go", "setGNoWB(&mp.curg, gnext)", "; replaySwitch(gnext)"),
 
 		{"runtime/select.go", "cheaprandn(", "replayChoose("},
-		{"runtime/time.go", "t.rand = cheaprand()", "t.rand = replayOrder()"},
+		// A timer draws when it is first set. Go draws when it is queued, which a select does in the
+		// order of its channels' addresses.
+		{"runtime/time.go", "t.rand = cheaprand()", ""},
+		after("runtime/time.go", `t.trace("modify")`,
+			"; if t.isFake && t.rand == 0 { t.rand = replayOrder() | 1 }"),
+		{"runtime/time.go", "tw.timer.rand < other.timer.rand", "tw.replayRank() < other.replayRank()"},
 		// A mutex changes its order when a goroutine has waited for a millisecond.
 		after("runtime/sema.go", "func internal_sync_nanotime() int64 {",
 			"if bubble := getg().bubble; bubble != nil { return bubble.now }"),
