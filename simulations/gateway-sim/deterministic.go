@@ -12,7 +12,7 @@ import (
 const deterministic = true
 
 // collectAbove is the memory of a run above which garbage is collected, in bytes, unless GOMEMLIMIT
-// sets another limit. In rare cases a collection changes the order of events.
+// sets another limit. Most runs then spend no time on it.
 const collectAbove = 1 << 30
 
 // seedBubble makes the next bubble repeat exactly. The overlay adds the function to Go's runtime.

@@ -80,8 +80,8 @@ func simulate(t *testing.T, program, variable, scenario string, seed int, out st
 	return r
 }
 
-// TestHundredSeedsRepeat spreads them over all scenarios. The second run collects garbage at other
-// times before it begins, and so has other addresses.
+// TestHundredSeedsRepeat spreads them over all scenarios. Only the second run collects garbage, and
+// so has other addresses.
 func TestHundredSeedsRepeat(t *testing.T) {
 	t.Parallel()
 	program := filepath.Join(built, "gateway-sim")
@@ -90,7 +90,7 @@ func TestHundredSeedsRepeat(t *testing.T) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			scenario, out := files[seed%len(files)], t.TempDir()
-			first, second := simulate(t, program, "GOGC=400", scenario, seed, out), simulate(t, program, "GOGC=150", scenario, seed, out)
+			first, second := simulate(t, program, "GOGC=400", scenario, seed, out), simulate(t, program, "GOMEMLIMIT=80MiB", scenario, seed, out)
 			if first.TraceHash == "" || first.TraceHash != second.TraceHash {
 				t.Errorf("%s, seed %d: %+v, then %+v", scenario, seed, first, second)
 			}
