@@ -45,7 +45,7 @@ func (m *Mirror) poll(ctx context.Context) {
 			}
 		}
 		if others != nil {
-			m.passReceipts(ctx, party.Index, others)
+			m.searchAt(ctx, party.Index, others)
 		}
 	}
 }

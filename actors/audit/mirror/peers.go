@@ -26,9 +26,9 @@ const (
 
 // Topics of calls between nodes. Older versions have none of them, and copy every log.
 const (
-	topicList     = "audit.list"
-	topicRead     = "audit.read"
-	topicReceipts = "audit.receipts"
+	topicList   = "audit.list"
+	topicRead   = "audit.read"
+	topicSearch = "audit.search"
 )
 
 // RPC calls other nodes, as cluster.RPC does.
@@ -59,7 +59,7 @@ func (m *Mirror) serve(rpc RPC) {
 		return json.Marshal(m.own())
 	})
 	rpc.Handle(topicRead, m.handleRead)
-	rpc.Handle(topicReceipts, m.handleReceipts)
+	rpc.Handle(topicSearch, m.handleSearch)
 }
 
 // isRecent reports whether a time is within patientPolls.
@@ -121,8 +121,8 @@ func rank(node string, party messages.PartyIndex) uint64 {
 }
 
 // leave decides whether this node leaves the log at a place to others, and returns these. It does
-// if two nodes of a lower rank copy the log now, and neither has found a fault. A node that is
-// down, is of an older version, or cannot read the log counts for nothing.
+// if two nodes of a lower rank copy the log now, and neither has found a fault or missed a leaf.
+// A node that is down, is of an older version, or cannot read the log counts for nothing.
 func (m *Mirror) leave(party messages.PartyIndex, place string) (to []string) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -134,7 +134,7 @@ func (m *Mirror) leave(party messages.PartyIndex, place string) (to []string) {
 			to = append(to, node)
 		}
 	}
-	if len(to) < copiers {
+	if len(to) < copiers || m.receipts.inDoubt(party) {
 		delete(m.left, place)
 		return nil
 	}

@@ -164,27 +164,57 @@ func TestTwoNodesCopyALogAndAllServeIt(t *testing.T) {
 	})
 }
 
-// A party can compute which node gets its answer, and which nodes copy its log.
+// A party can compute which node gets its answer, and which nodes copy its log. A copier that lies
+// can neither hide a missing leaf nor invent one.
 func TestAReceiptOfANodeWithoutTheLogIsCompared(t *testing.T) {
+	for _, row := range []struct {
+		request, accused int
+		lie              error
+	}{{99, 1, nil}, {2, 0, errors.New("a leaf is missing")}} {
+		synctest.Test(t, func(t *testing.T) {
+			n := startNodes(t)
+			nodeRPC{n, n.names[0]}.Handle(topicSearch,
+				func(context.Context, string, []byte) ([]byte, error) { return nil, row.lie })
+			<-time.After(stuckTime)
+			n.party.release(2)
+			for _, request := range []int{2, row.request} {
+				n.mirrors[3].KeepReceipt(3, uint64(time.Now().Unix()),
+					func() evidence.Evidence { return signedShare(3, request) })
+			}
+			for next := range 5 {
+				<-time.After(stuckTime)
+				n.party.release(3 + next)
+			}
+			n.locked(func() {
+				if len(n.accusers) != row.accused ||
+					row.accused > 0 && !strings.Contains(n.accusers[n.names[3]], "request 99,") {
+					t.Errorf("request %d: accusations: %v", row.request, n.accusers)
+				}
+			})
+			if proofs := must(n.mirrors[3].Receipts())(t); len(proofs) != row.accused {
+				t.Errorf("%d proofs, want %d", len(proofs), row.accused)
+			}
+			n.wantCopiers("after the comparison", 8, 0, 1)
+		})
+	}
+}
+
+func TestReceiptsThatAreFoundNeedNoThirdCopy(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		n := startNodes(t)
 		<-time.After(stuckTime)
 		n.party.release(2)
-		for _, request := range []int{2, 99} {
-			n.mirrors[3].KeepReceipt(3, uint64(time.Now().Unix()),
-				func() evidence.Evidence { return signedShare(3, request) })
-		}
+		n.mirrors[3].KeepReceipt(3, uint64(time.Now().Unix()),
+			func() evidence.Evidence { return signedShare(3, 2) })
+		n.locked(func() { clear(n.readers) })
 		for next := range 5 {
 			<-time.After(stuckTime)
 			n.party.release(3 + next)
 		}
 		n.locked(func() {
-			if len(n.accusers) != 1 || !strings.Contains(n.accusers[n.names[0]], "request 99,") {
-				t.Errorf("accusations: %v", n.accusers)
+			if len(n.readers) != copiers {
+				t.Errorf("these nodes have read the log: %v", n.readers)
 			}
 		})
-		if proofs := must(n.mirrors[0].Receipts())(t); len(proofs) != 1 {
-			t.Errorf("%d proofs, want 1", len(proofs))
-		}
 	})
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"math"
 	"math/rand/v2"
 	"os"
@@ -25,8 +26,6 @@ const (
 	// maxReceipts is how many receipts of each party are compared with its log, of those in stuckTime.
 	// They are chosen at random, so that the party cannot know which ones. Each has 1 to 4 kB.
 	maxReceipts = 32
-	// maxCompared is how many are compared at once, with those of nodes that do not copy the log.
-	maxCompared = 8 * maxReceipts
 	// maxUnlogged is how many receipts without a leaf are kept of each party, as proof.
 	maxUnlogged = 8
 	// clockSkew is how much the clocks of party, node and chain may differ, in seconds.
@@ -48,10 +47,11 @@ func (r receipt) request() messages.RequestID {
 
 // sample has some receipts of one party.
 type sample struct {
-	began  time.Time // of the current period
-	seen   int       // receipts in it
-	open   []receipt // of the current period
-	closed []receipt // of the period before, until they are compared
+	began   time.Time // of the current period
+	seen    int       // receipts in it
+	open    []receipt // of the current period
+	closed  []receipt // of the period before, until they are compared
+	doubted bool      // another node has not found the leaf of one of these
 }
 
 // receipts are samples of what parties have signed. The zero value is empty.
@@ -101,109 +101,143 @@ func (r *receipts) due(party messages.PartyIndex, published time.Time) (due []re
 		return nil
 	}
 	due, s.closed, s.open, s.seen, s.began = s.closed, s.open, nil, 0, published
+	s.doubted = false
 	return due
 }
 
-// passedReceipt is a receipt on its way to a node that copies the party's log.
-type passedReceipt struct {
-	File  []byte `json:"file"` // of the evidence
-	Since int64  `json:"since"`
-}
-
-// passReceipts gives the due receipts of a party to the first of these nodes that takes them. A
-// party can compute which node gets its answer, so it must not matter which.
-func (m *Mirror) passReceipts(ctx context.Context, party messages.PartyIndex, nodes []string) {
-	var passed []passedReceipt
-	for _, r := range m.receipts.due(party, m.config.Clock()) {
-		if file, err := r.Encode(); err == nil {
-			passed = append(passed, passedReceipt{file, r.since})
-		}
-	}
-	for group := range slices.Chunk(passed, maxReceipts) { // a call has at most 1 MiB
-		body, _ := json.Marshal(group) // bytes and numbers cannot fail
-		m.work.Go(func() {
-			for _, node := range nodes {
-				ctx, cancel := context.WithTimeout(ctx, readWait)
-				_, err := m.config.RPC.Call(ctx, node, topicReceipts, body)
-				if cancel(); err == nil {
-					return
-				}
-			}
-		})
-	}
-}
-
-// handleReceipts takes over receipts of another node. They are compared with the next own ones.
-func (m *Mirror) handleReceipts(_ context.Context, _ string, body []byte) ([]byte, error) {
-	var passed []passedReceipt
-	if err := json.Unmarshal(body, &passed); err != nil {
-		return nil, messages.MalformedField("receipts", err.Error())
-	}
-	parties := m.config.Parties()
-	for _, r := range passed {
-		e, err := evidence.Decode(r.File)
-		if err != nil {
-			return nil, messages.MalformedField("receipts", err.Error())
-		}
-		party := messages.PartyIndex(e.Party)
-		if slices.ContainsFunc(parties, func(p messages.PartyInfo) bool { return p.Index == party }) {
-			m.receipts.add(party, receipt{e, r.Since}, m.config.Clock())
-		}
-	}
-	return nil, nil
-}
-
-// add adds a receipt that is due, unless too many are.
-func (r *receipts) add(party messages.PartyIndex, due receipt, now time.Time) {
+// doubt puts receipts back for which another node has found no leaf.
+func (r *receipts) doubt(party messages.PartyIndex, due []receipt) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if s := r.of(party, now); len(s.closed) < maxCompared {
-		s.closed = append(s.closed, due)
+	s := r.parties[party]
+	s.closed, s.doubted = append(s.closed, due...), true
+}
+
+// inDoubt reports whether this node must compare receipts of a party with a copy of its own.
+func (r *receipts) inDoubt(party messages.PartyIndex) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.parties[party] != nil && r.parties[party].doubted
+}
+
+// sought is a request of which a party's log must have a leaf.
+type sought struct {
+	Request messages.RequestID `json:"request"`
+	Since   int64              `json:"since"` // as in receipt
+}
+
+func soughtFor(due []receipt) (all []sought) {
+	for _, r := range due {
+		all = append(all, sought{r.request(), r.since})
 	}
+	return all
+}
+
+// search asks a node that copies the logs of a party whether they have the leaves.
+type search struct {
+	Party  messages.PartyIndex `json:"party"`
+	Sought []sought            `json:"sought"`
+}
+
+// searchAt has the nodes that copy a party's logs look for the leaves of the due receipts. Unless
+// all find all, this node copies the logs and looks itself: it accuses on no other node's word.
+func (m *Mirror) searchAt(ctx context.Context, party messages.PartyIndex, nodes []string) {
+	due := m.receipts.due(party, m.config.Clock())
+	if len(due) == 0 {
+		return
+	}
+	body, _ := json.Marshal(search{party, soughtFor(due)}) // ids and numbers cannot fail
+	m.work.Go(func() {
+		ctx, cancel := context.WithTimeout(ctx, readWait)
+		defer cancel()
+		for _, node := range nodes {
+			if _, err := m.config.RPC.Call(ctx, node, topicSearch, body); err != nil {
+				m.receipts.doubt(party, due)
+				return
+			}
+		}
+	})
+}
+
+// handleSearch fails if a leaf is missing.
+func (m *Mirror) handleSearch(ctx context.Context, _ string, body []byte) ([]byte, error) {
+	var s search
+	if err := json.Unmarshal(body, &s); err != nil {
+		return nil, messages.MalformedField("search", err.Error())
+	}
+	parties := m.config.Parties()
+	at := slices.IndexFunc(parties, func(p messages.PartyInfo) bool { return p.Index == s.Party })
+	if at < 0 {
+		return nil, messages.MalformedField("search.party", "is unknown")
+	}
+	logs, _ := m.logsOf(parties[at])
+	missing, err := unlogged(ctx, parties[at], logs, s.Sought)
+	if err == nil && len(missing) > 0 {
+		err = fmt.Errorf("the logs of %s lack %d leaves", s.Party, len(missing))
+	}
+	return nil, err
 }
 
 // checkReceipts compares receipts of a party with its logs, when all of them were published long
-// enough after the receipts. It accuses the party only if its logs go back to the request: a
-// repeated answer has no leaf of its own, and the first one may be older than the log.
+// enough after the receipts.
 func (m *Mirror) checkReceipts(ctx context.Context, party messages.PartyInfo) error {
 	logs, published := m.logsOf(party)
-	for _, log := range logs {
-		if !log.updating.TryLock() {
-			return nil // the next update tries again
-		}
-		defer log.updating.Unlock()
-	}
 	due := m.receipts.due(party.Index, published)
-	if len(due) == 0 {
-		return nil
+	missing, err := unlogged(ctx, party, logs, soughtFor(due))
+	if err != nil {
+		return err
 	}
-	wanted, back := map[messages.RequestID]receipt{}, due[0].since
 	for _, r := range due {
-		wanted[r.request()], back = r, min(back, r.since)
+		if _, found := missing[r.request()]; !found || !r.Signed() { // or it proves nothing to others
+			continue
+		}
+		delete(missing, r.request())
+		m.accuse(ctx, party.Index, fmt.Sprintf(
+			"it has signed a share for request %d, and its log has no leaf about it", r.Number))
+		if err := m.keepUnlogged(r); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// unlogged returns the requests without a leaf, with their times, unless the party admits as many.
+// A request counts only if the logs go back to it: a repeated answer has no leaf of its own, and
+// the first one may be older than the log.
+func unlogged(ctx context.Context, party messages.PartyInfo, logs []*mirrored, all []sought) (
+	map[messages.RequestID]int64, error) {
+	if len(all) == 0 {
+		return nil, nil
+	}
+	wanted, back := map[messages.RequestID]int64{}, all[0].Since
+	for _, s := range all {
+		wanted[s.Request], back = s.Since, min(back, s.Since)
 	}
 	admitted := uint64(0)
 	for i, log := range logs {
+		if err := log.awaitUpdate(ctx); err != nil {
+			return nil, err
+		}
 		reached, omitted, err := log.copy.find(ctx, wanted, back)
+		log.updating.Unlock()
 		if err != nil {
-			return err
+			return nil, err
 		}
 		admitted += omitted
-		for id, r := range wanted {
-			if r.since < reached && i < len(party.Endpoints) {
-				delete(wanted, id)
-			}
+		if i < len(party.Endpoints) {
+			maps.DeleteFunc(wanted, func(_ messages.RequestID, at int64) bool { return at < reached })
 		}
 	}
 	if uint64(len(wanted)) <= admitted {
-		return nil
+		return nil, nil
 	}
-	for id, r := range wanted {
-		if !r.Signed() {
-			continue // it proves nothing to others
-		}
-		m.accuse(ctx, party.Index, fmt.Sprintf(
-			"it has signed a share for request %d, and its log has no leaf about it", id.Number))
-		if err := m.keepUnlogged(r); err != nil {
+	return wanted, nil
+}
+
+// awaitUpdate locks log.updating, unless ctx ends first.
+func (log *mirrored) awaitUpdate(ctx context.Context) error {
+	for !log.updating.TryLock() {
+		if err := pause(ctx); err != nil {
 			return err
 		}
 	}
@@ -230,7 +264,7 @@ func (m *Mirror) logsOf(party messages.PartyInfo) (logs []*mirrored, published t
 // find removes the requests from wanted of which the log has a leaf. It reads from the newest leaf
 // back to a time, and returns how far it got, and how many releases the party says it could not log
 // because its disk was full. Leaves that are not kept here are not read.
-func (c *logCopy) find(ctx context.Context, wanted map[messages.RequestID]receipt, back int64) (
+func (c *logCopy) find(ctx context.Context, wanted map[messages.RequestID]int64, back int64) (
 	reached int64, omitted uint64, err error) {
 	reached = math.MaxInt64
 	for at, err := range newestFirst(c.copy.Size(), c.first, func(bundle uint64) ([][]byte, error) {

@@ -103,7 +103,7 @@ func TestCopyCountsReleasesThatThePartyCouldNotLog(t *testing.T) {
 	m := startMirror(t, filepath.Join(t.TempDir(), "mirror.db"), parties, parties, ignore)
 	await(t, "the log is copied", func() bool { return len(m.Logs()) == 1 })
 	logs, _ := m.logsOf(party.info)
-	wanted := map[messages.RequestID]receipt{requestID(1): {}, requestID(2): {}}
+	wanted := map[messages.RequestID]int64{requestID(1): 0, requestID(2): 0}
 	logs[0].updating.Lock()
 	_, omitted, err := logs[0].copy.find(t.Context(), wanted, 0)
 	logs[0].updating.Unlock()
