@@ -16,7 +16,7 @@ func noCallTimes(h History) string {
 
 func isAlarm(requested messages.Requested) bool { return requested.Kind == messages.KindAlarm }
 
-// alarmsCalledOnce checks invariant 12, by the time of the blocks: it may be ahead of the true time.
+// alarmsCalledOnce checks invariant 12, by the time of the blocks, which may be ahead.
 // An alarm that has not ended is left to invariants 1 and 10.
 func alarmsCalledOnce(h History) (violations []violation) {
 	calls, ended := map[messages.RequestID][]uint64{}, map[messages.RequestID]bool{}

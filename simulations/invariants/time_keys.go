@@ -22,8 +22,8 @@ type EarlyShare struct {
 	Epoch messages.KeyEpoch
 }
 
-// timeKeysOnTime checks invariant 14. A party whose two clocks are both ahead signs early, so only a
-// quorum of one epoch is a violation.
+// timeKeysOnTime checks invariant 14. A party whose two clocks are both ahead signs early, so only
+// a quorum of one epoch is a violation.
 func timeKeysOnTime(h History) (violations []violation) {
 	for _, k := range h.TimeKeys {
 		at := slices.IndexFunc(h.Keys, func(key messages.KeyInfo) bool { return key.Key == k.Name.Key })

@@ -103,7 +103,7 @@ const (
 	FaultReplay       Kind = "replay"         // parties return the response to an earlier call
 	faultHalf         Kind = "half"           // parties return half of a response
 	FaultReorg        Kind = "reorg"          // Depth, Keep; has no duration
-	FaultTimeJump     Kind = "time-jump"      // Delay is added to block times for good; has no duration
+	FaultTimeJump     Kind = "time-jump"      // Delay is added to block times; has no duration
 	FaultPause        Kind = "pause"          // governance pauses all releases
 	FaultDeny         Kind = "deny"           // governance puts the app on the deny list
 	FaultStuck        Kind = "stuck"          // nodes: their transactions stay in the pool

@@ -69,7 +69,7 @@ type simulation struct {
 	registered  atomic.Pointer[[]actors.RegisteredKey] // that the parties have made
 	handovers   atomic.Int32                           // that are planned or in progress
 	readers     atomic.Int32                           // who wait for a time key
-	blocksAhead atomic.Int64                           // nanoseconds that the times of blocks are ahead
+	blocksAhead atomic.Int64                           // nanoseconds that block times are ahead
 	agreed      atomic.Bool                            // operators hand a key over
 
 	chainFaults faultSet[chainFault]

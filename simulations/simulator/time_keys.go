@@ -17,8 +17,8 @@ const (
 	strangerPause = 3 * time.Second
 )
 
-// awaitFirstTime lets the years pass from 2000, where the clock of a bubble begins, until times have
-// keys. Each seed begins at another second of a minute.
+// awaitFirstTime lets the years pass from 2000, where the clock of a bubble begins, until times
+// have keys. Each seed begins at another second of a minute.
 func awaitFirstTime(seed uint64) {
 	time.Sleep(time.Until(time.Unix(messages.FirstTime+int64(seed%60), 0)))
 }
