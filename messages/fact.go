@@ -58,7 +58,7 @@ const (
 	FactSettlementSent   FactName = "settlement_sent"   // submitter: Digest is the tx hash
 	FactSettlementFailed FactName = "settlement_failed" // submitter: Code, Detail
 	FactKeysSealed       FactName = "keys_sealed"       // aggregator: for a user; Count keys, Took
-	FactTimeKeyMade      FactName = "time_key_made"     // aggregator: Detail names it; Took
+	FactTimeKeyMade      FactName = "time_key_made"     // times: Detail names it; Took
 	FactPermitRejected   FactName = "permit_rejected"   // request: by the parties; Code, Detail
 	FactRequestClosed    FactName = "request_closed"    // ledger: Detail is the outcome, Code why
 	FactCallbackFailed   FactName = "callback_failed"   // ledger, submitter: Detail says when

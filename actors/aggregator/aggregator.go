@@ -218,7 +218,7 @@ func (a *aggregatorActor) onResult(ctx actor.Context, done jobResult) {
 	case messages.Attested:
 		about := done.signature.fact
 		fact.Name, fact.Digest, fact.Detail = about.Name, about.Digest, about.Detail
-		fact.Count = len(done.signature.parties)
+		fact.Component, fact.Count = about.Component, len(done.signature.parties)
 	case messages.UserCombined:
 		reply.Took = took
 		done.reply = reply

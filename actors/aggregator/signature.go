@@ -31,14 +31,16 @@ func attestation(m messages.CombineAttestation, gateway messages.Address) *signa
 	return &signature{request: m.Request, key: m.Key, parties: m.Parties, shares: m.Shares,
 		purpose: vetkd.PurposeAttest, chain: m.Request.Chain, contract: gateway,
 		identity: statement.ID(),
-		fact:     messages.Fact{Name: messages.FactOutcomeAttested, Digest: m.OutcomesDigest}}
+		fact: messages.Fact{Component: messages.ComponentAggregator, Name: messages.FactOutcomeAttested,
+			Digest: m.OutcomesDigest}}
 }
 
 // timeKey returns the signature on a time.
 func timeKey(m messages.CombineTime) *signature {
 	return &signature{request: m.Request, key: m.Key, parties: m.Parties, shares: m.Shares,
 		purpose: vetkd.PurposeTime, chain: m.TimeKey.Chain, identity: vetkd.TimeID(m.TimeKey.Time),
-		fact: messages.Fact{Name: messages.FactTimeKeyMade, Detail: m.TimeKey.String()}}
+		fact: messages.Fact{Component: messages.ComponentTimeKeys, Name: messages.FactTimeKeyMade,
+			Detail: m.TimeKey.String()}}
 }
 
 // signatureClaim returns what must be verified of a signature.

@@ -17,6 +17,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	sdktrace "go.opentelemetry.io/otel/sdk/trace"
 	"go.opentelemetry.io/otel/sdk/trace/tracetest"
@@ -89,6 +90,8 @@ func TestChecklist(t *testing.T) {
 		t.Fatal(err)
 	}
 	node, party := "http://"+n.node.Addr(), "http://"+n.parties[0].HTTP()
+	minute := time.Now().Add(-time.Minute).Truncate(time.Minute).Unix()
+	get(t, fmt.Sprintf("%s/v1/times/0/%d?key=%s", node, minute, n.key.Key))
 	everywhere := func(path string) (all string) { // from all nodes: leader services run on one of them
 		for _, node := range n.nodes() {
 			all += get(t, "http://"+node.Addr()+path)
@@ -167,9 +170,10 @@ func (n *inProcessNetwork) allClosed() bool {
 
 // bypassed are the components that a request does not pass through, by its origin.
 var bypassed = map[string][]messages.Component{
-	"the chain": {messages.ComponentTrust, messages.ComponentMembership, messages.ComponentUserDecrypt},
+	"the chain": {messages.ComponentTrust, messages.ComponentMembership, messages.ComponentUserDecrypt,
+		messages.ComponentTimeKeys},
 	"a user": {messages.ComponentTrust, messages.ComponentMembership, messages.ComponentListener,
-		messages.ComponentSubmitter},
+		messages.ComponentSubmitter, messages.ComponentTimeKeys},
 }
 
 // checkSpans checks that every component has a span, and that each kind of request has one trace
