@@ -53,7 +53,11 @@ latencies: sim-bin ## simulations/LATENCIES.md: each built-in scenario with keys
 
 check: need-gcc node rules ## what CI runs
 	$(MAKE) --jobs=2 $(MODULES) $(GOLANGCI)
-	$(MAKE) --jobs=3 --output-sync race test documents contracts lint replay
+	$(MAKE) --jobs=3 --output-sync=recurse $(addprefix start-,test race networks documents contracts replay lint)
+
+# The longest targets must start first. Make would begin with those that have no prerequisites.
+start-%:
+	@$(MAKE) $*
 
 LONGER := keys kills partitions members upgrade faults drills pages ceremonies handovers nocgo \
 	race-nodes race-networks race-simulations repeats defects services starters installs chains fuzz
@@ -78,8 +82,11 @@ race: $(MODULES) with-redis-server ## Go tests of most actors and of the cluster
 
 # Whole networks mostly wait for blocks, so they begin first. Without cgo, other code multiplies secrets.
 test: $(MODULES) with-chromium ## the other Go tests; those of points and shares also without cgo
-	.ci/go test $(TEST) -p 4 -parallel 8 ./bootstrap/demo $$(go list ./... | grep -vxFf <(printf '%s\n' $(RACED)))
+	.ci/go test $(TEST) -p 4 -parallel 8 $$(go list ./... | grep -vxFf <(printf '%s\n' $(RACED) kmsgateway/bootstrap/demo))
 	CGO_ENABLED=0 .ci/go test ./crypto/{bls,threshold}
+
+networks: $(MODULES) with-chromium ## Go tests of whole networks; apart, since go test runs packages with benchmarks one by one
+	.ci/go test $(TEST) -parallel 8 ./bootstrap/demo
 
 contracts: drift ## Solidity: format, tests, gas against the committed snapshots
 	cd $(CONTRACTS) && export PATH=$$PWD/node_modules/.bin:$$PATH && forge fmt --check && \
