@@ -31,9 +31,12 @@ const (
 	budget = 5 * time.Second
 	// replyMargin is the time that the actor has beyond the budget to report a failure.
 	replyMargin = time.Second
-	// attemptRate limits the attempts in a second, for recent and for old times each. An attempt
-	// costs about as much as a request, but nothing pays for it.
-	attemptRate = 10
+	// recentRate and oldRate limit the attempts in a second. An attempt costs about as much as a
+	// request, but nothing pays for it: ten old ones a node delayed requests by a third.
+	recentRate = 10
+	oldRate    = 3
+	// oldBurst lets a page open some old letters at once.
+	oldBurst = 10
 	// recentBurst lets the keys of a new minute be made at once, for up to 32 master keys.
 	recentBurst = 64
 	// recentTime is how long a time has the limit of recent ones, in seconds. A flood of requests for
@@ -73,8 +76,8 @@ func Open(cfg Config) (*Keys, error) {
 		return nil, err
 	}
 	return &Keys{cfg: cfg, store: s, final: finalTime{read: cfg.FinalTime, clock: cfg.Clock},
-		recent: rate.NewLimiter(attemptRate, recentBurst),
-		old:    rate.NewLimiter(attemptRate, attemptRate)}, nil
+		recent: rate.NewLimiter(recentRate, recentBurst),
+		old:    rate.NewLimiter(oldRate, oldBurst)}, nil
 }
 
 // Close closes the file. Attempts in progress end within their budget, and store nothing.
@@ -139,7 +142,7 @@ func (k *Keys) make(master [96]byte, name messages.TimeKey, final uint64) ([48]b
 		limit = k.old
 	}
 	if !limit.AllowN(k.cfg.Clock(), 1) {
-		return [48]byte{}, overloaded(fmt.Sprintf("a node makes %d keys a second", attemptRate))
+		return [48]byte{}, overloaded("too many keys are asked for that this node has not made yet")
 	}
 	future := actor.NewFuture(k.cfg.System, budget+replyMargin)
 	k.cfg.Router.Send(actors.KindTimeKey, name.Request(k.cfg.Chain).String(),

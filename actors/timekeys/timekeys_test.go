@@ -140,7 +140,7 @@ func TestPartiesAreNotAskedForWhatTheyRefuse(t *testing.T) {
 	})
 }
 
-// A thousand old minutes a second cause ten attempts, and do not delay the newest key.
+// A thousand old minutes a second cause three attempts, and do not delay the newest key.
 func TestFloodOfOldMinutes(t *testing.T) {
 	inNode(t, func(n *node) {
 		var callers sync.WaitGroup
@@ -156,8 +156,8 @@ func TestFloodOfOldMinutes(t *testing.T) {
 			n.t.Errorf("the newest key: %s", code)
 		}
 		callers.Wait()
-		if attempts := n.attempts.Load(); attempts < 25 || attempts > 31 {
-			n.t.Errorf("%d attempts in two seconds, want 10 at once, 10 a second, and the newest", attempts)
+		if attempts := n.attempts.Load(); attempts < 15 || attempts > 17 {
+			n.t.Errorf("%d attempts in two seconds, want 10 at once, 3 a second, and the newest", attempts)
 		}
 	})
 }
