@@ -32,7 +32,7 @@ const (
 	// replyMargin is the time that the actor has beyond the budget to report a failure.
 	replyMargin = time.Second
 	// recentRate and oldRate limit the attempts in a second. An attempt costs about as much as a
-	// request, but nothing pays for it: ten old ones a node delayed requests by a third.
+	// request, but nothing pays for it.
 	recentRate = 10
 	oldRate    = 3
 	// oldBurst lets a page open some old letters at once.
