@@ -59,7 +59,7 @@ check: need-gcc node rules ## what CI runs
 start-%:
 	@$(MAKE) $*
 
-LONGER := keys kills partitions members upgrade faults drills pages ceremonies handovers nocgo \
+LONGER := keys kills partitions members upgrade faults drills pages ceremonies handovers nocgo benchmarks \
 	race-nodes race-networks race-simulations repeats defects services starters installs chains fuzz
 verify: ## check and all longer tests, or the targets that VERIFY names; at the end, what failed
 	.ci/verify $(or $(VERIFY),check $(LONGER))
@@ -76,16 +76,16 @@ lint: $(GOLANGCI) ## golangci-lint, by the short list of .golangci.yml; the tool
 # has data races of its own.
 RACED = $$(go list ./actors/... ./cluster/... | \
 	grep -vE '/(aggregator|audit|ceremony|chain|ethereum|pki|remoting|userdecrypt|vault)(/|$$)')
-TEST  = -tags npm -bench . -benchtime 3x -ldflags='-s -linkmode=internal'
+TEST  = -tags npm -count 1 -p 2 -ldflags='-s -linkmode=internal'
 race: $(MODULES) with-redis-server ## Go tests of most actors and of the cluster, under the race detector
 	.ci/go race $(TEST) $(RACED)
 
 # Whole networks mostly wait for blocks, so they begin first. Without cgo, other code multiplies secrets.
-test: $(MODULES) with-chromium ## the other Go tests; those of points and shares also without cgo
-	.ci/go test $(TEST) -p 4 -parallel 8 $$(go list ./... | grep -vxFf <(printf '%s\n' $(RACED) kmsgateway/bootstrap/demo))
-	CGO_ENABLED=0 .ci/go test ./crypto/{bls,threshold}
+test: $(MODULES) with-chromium ## the other Go tests; those of points also without cgo
+	.ci/go test $(TEST) -parallel 8 $$(go list ./... | grep -vxFf <(printf '%s\n' $(RACED) kmsgateway/bootstrap/demo))
+	CGO_ENABLED=0 .ci/go test ./crypto/bls
 
-networks: $(MODULES) with-chromium ## Go tests of whole networks; apart, since go test runs packages with benchmarks one by one
+networks: $(MODULES) with-chromium ## Go tests of whole networks
 	.ci/go test $(TEST) -parallel 8 ./bootstrap/demo
 
 contracts: drift ## Solidity: format, tests, gas against the committed snapshots
@@ -135,6 +135,9 @@ repeats: ## 100 seeds of the simulator repeat and 50 differ; its runtime with th
 defects: ## a defect is planted for each invariant, found within 50 seeds, and shrunk
 	.ci/go with $(MAKE) sim-bin # compiles most of what the test builds
 	$(VERIFYING) -run Defects ./simulations/overlay
+
+benchmarks: $(MODULES) ## each benchmark still runs; some wait by the real clock, so the machine should be idle
+	.ci/go test -tags npm -run '^$$' -bench . -benchtime 3x ./...
 
 nocgo: $(MODULES) with-chromium ## all Go tests without cgo
 	CGO_ENABLED=0 .ci/go test ./...
