@@ -2,10 +2,13 @@ package endpoint
 
 import (
 	"bytes"
+	"slices"
 	"testing"
 
 	"github.com/ethereum/go-ethereum/common"
 	"github.com/ethereum/go-ethereum/core/types"
+	"github.com/ethereum/go-ethereum/rlp"
+	"github.com/ethereum/go-ethereum/trie"
 
 	"kmsgateway/messages"
 )
@@ -20,6 +23,28 @@ func receiptsOf(count int, contract common.Address) receipts {
 		}}
 	}
 	return block
+}
+
+// checkWithLibrary checks that go-ethereum follows an accepted path to the same logs.
+func checkWithLibrary(t *testing.T, proof *messages.ReceiptProof, root common.Hash, logs []types.Log) {
+	t.Helper()
+	unread := pathReader(append(slices.Clone(proof.Path), proof.Leaf))
+	encoded, err := trie.VerifyProof(root, receiptKey(proof.TxIndex), &unread)
+	if err != nil || len(encoded) == 0 || len(unread) > 0 {
+		t.Fatalf("the library finds %x, leaves %d nodes: %v", encoded, len(unread), err)
+	}
+	if encoded[0] < 0xc0 {
+		encoded = encoded[1:]
+	}
+	var want receiptRLP
+	if err := rlp.DecodeBytes(encoded, &want); err != nil {
+		t.Fatal(err)
+	}
+	if !slices.EqualFunc(logs, want.Logs, func(a types.Log, b *receiptLog) bool {
+		return a.Address == b.Address && slices.Equal(a.Topics, b.Topics) && bytes.Equal(a.Data, b.Data)
+	}) {
+		t.Fatalf("logs %+v, by the library %+v", logs, want.Logs)
+	}
 }
 
 // The keys of a receipts trie are one to three bytes long, and their order is not that of the
@@ -41,6 +66,7 @@ func TestPathLeadsFromTheRootToEveryReceipt(t *testing.T) {
 			if err != nil || found != root || len(inReceipt) != 2 || !bytes.Equal(inReceipt[1].Data, log.Data) {
 				t.Fatalf("receipt %d of %d: root %s, %+v, %v", i, count, found, inReceipt, err)
 			}
+			checkWithLibrary(t, log.Receipt, root, inReceipt)
 			other := *log.Receipt
 			other.TxIndex++
 			if found, _, err := OpenReceipt(&other); err == nil && found == root {
@@ -84,7 +110,29 @@ func TestChangedPathsLeadToNoOtherReceipt(t *testing.T) {
 	}
 }
 
-// Every byte of a receipt and its path comes from an untrusted node.
+// A true path proves its receipt at one index only, also where keys differ in length or share a start.
+func TestPathLeadsToNoOtherIndex(t *testing.T) {
+	contract := common.Address{0xaa}
+	for _, count := range []int{1, 2, 130, 258} {
+		_, paths, err := receiptsOf(count, contract).root(contract)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, index := range []uint32{0, uint32(count / 2), uint32(count - 1)} {
+			proof := paths.proof(index)
+			for other := range uint32(600) {
+				for _, proof.TxIndex = range []uint32{other, other << 8, other << 16} {
+					if _, _, err := OpenReceipt(proof); (err == nil) != (proof.TxIndex == index) {
+						t.Fatalf("receipt %d of %d as %d: %v", index, count, proof.TxIndex, err)
+					}
+				}
+			}
+		}
+	}
+}
+
+// Every byte of a receipt and its path comes from an untrusted node. What it invents has a root of its
+// own, which no block has.
 func FuzzOpenReceipt(f *testing.F) {
 	contract := common.Address{0xaa}
 	for _, count := range []int{1, 20, 300} {

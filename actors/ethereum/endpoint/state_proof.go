@@ -1,6 +1,7 @@
 package endpoint
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -106,4 +107,22 @@ func follow(root common.Hash, key []byte, path []hexutil.Bytes) ([]byte, error) 
 		unread[i] = node
 	}
 	return trie.VerifyProof(root, crypto.Keccak256(key), &unread)
+}
+
+// pathReader returns the nodes of a path to trie.VerifyProof, in order, and checks their hashes.
+type pathReader [][]byte
+
+// Get implements ethdb.KeyValueReader.
+func (r *pathReader) Get(hash []byte) ([]byte, error) {
+	if len(*r) == 0 || !bytes.Equal(crypto.Keccak256((*r)[0]), hash) {
+		return nil, errors.New("the path does not contain this node")
+	}
+	node := (*r)[0]
+	*r = (*r)[1:]
+	return node, nil
+}
+
+// Has implements ethdb.KeyValueReader.
+func (r *pathReader) Has(hash []byte) (bool, error) {
+	return len(*r) > 0 && bytes.Equal(crypto.Keccak256((*r)[0]), hash), nil
 }
