@@ -91,12 +91,7 @@ func (c *logCopy) sizeOf(bundle uint64) uint64 {
 	path := layout.EntriesPath(bundle, 0)
 	size := len(c.pending[path])
 	if size == 0 {
-		_ = c.db.View(func(tx *bbolt.Tx) error { // fails only if the database is closed
-			if files := tx.Bucket([]byte(c.bucket)); files != nil {
-				size = len(files.Get([]byte(path)))
-			}
-			return nil
-		})
+		c.view(path, func(content []byte) { size = len(content) })
 	}
 	if size == 0 {
 		return 0
@@ -106,13 +101,18 @@ func (c *logCopy) sizeOf(bundle uint64) uint64 {
 
 // stored returns a stored file, nil if it is missing.
 func (c *logCopy) stored(path string) (content []byte) {
+	c.view(path, func(stored []byte) { content = append(content, stored...) })
+	return content
+}
+
+// view passes a stored file to use, which must not keep it.
+func (c *logCopy) view(path string, use func(content []byte)) {
 	_ = c.db.View(func(tx *bbolt.Tx) error { // fails only if the database is closed
 		if files := tx.Bucket([]byte(c.bucket)); files != nil && path != "" {
-			content = append(content, files.Get([]byte(path))...)
+			use(getFile(files, path))
 		}
 		return nil
 	})
-	return content
 }
 
 // read returns a file of the log. The party is asked for what is not kept here.
@@ -161,7 +161,7 @@ func (c *logCopy) add(number uint64, leaf []byte) error {
 	}
 	index := number / layout.EntryBundleWidth
 	put(layout.EntriesPath(index, 0), c.bundle)
-	c.bundle = make([]byte, 0, len(c.bundle)) // the next one is about as long
+	c.bundle = make([]byte, 0, len(c.bundle)*9/8) // the next one is about as long
 	for c.kept += c.sizeOf(index); c.kept > c.keep && c.first < index; c.first++ {
 		c.kept -= c.sizeOf(c.first)
 		put(layout.EntriesPath(c.first, 0), nil)
@@ -204,9 +204,9 @@ func (c *logCopy) write(transact func(func(*bbolt.Tx) error) error) error {
 			switch {
 			case path == "":
 			case content == nil:
-				err = files.Delete([]byte(path))
+				err = deleteFile(files, path)
 			default:
-				err = files.Put([]byte(path), content)
+				err = putFile(files, path, content)
 			}
 			if err != nil {
 				return err
