@@ -59,12 +59,18 @@ func (k PublicKey) Add(o PublicKey) (PublicKey, error) {
 	return PublicKey{sum}, nil
 }
 
-// Tweak returns k + s*g2. ErrMalformed if that is infinity or k is the zero value.
+// Tweak returns k + s*g2. ErrMalformed if that is infinity or k is the zero value. It does not use
+// the table of multiples: a party that only signs derives few keys, and never builds it.
 func (k PublicKey) Tweak(s Scalar) (PublicKey, error) {
+	_, _, _, g2 := bls12381.Generators()
+	return k.plus(sumG2([]bls12381.G2Affine{g2}, []fr.Element{s.v}))
+}
+
+// plus returns k + acc. ErrMalformed if that is infinity or k is the zero value.
+func (k PublicKey) plus(acc bls12381.G2Jac) (PublicKey, error) {
 	if k.IsZero() {
 		return PublicKey{}, ErrMalformed
 	}
-	acc := mulBaseG2(&s.v)
 	acc.AddMixed(&k.p)
 	var sum bls12381.G2Affine
 	sum.FromJacobian(&acc)

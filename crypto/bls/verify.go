@@ -85,7 +85,7 @@ func CheckShares(rand io.Reader, h HashPoint, delta Scalar, claims []ShareClaim)
 		}
 	}
 	if len(claims) == 1 {
-		k, err := claims[0].Public.Tweak(delta)
+		k, err := claims[0].Public.plus(mulBaseG2(&delta.v))
 		return err == nil && pairingsEqual(&claims[0].Point.p, &h.p, &k.p), nil
 	}
 	rs, err := randomCoefficients(rand, len(claims))
