@@ -134,8 +134,7 @@ func (c *Copy) Update(ctx context.Context, from Source, use func(number uint64, 
 func (c *Copy) add(leaf []byte) error {
 	if c.fault == "" {
 		_, err := c.replay.Add(leaf)
-		var unread errReread
-		if errors.As(err, &unread) {
+		if _, unread := errors.AsType[errReread](err); unread {
 			return err
 		}
 		if err != nil {

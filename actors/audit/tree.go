@@ -37,13 +37,11 @@ type tree struct {
 
 func (t *tree) size() uint64 { return t.peaks.End() }
 
-// clone returns a copy to which leaves can be added. If that fails, the tree is still valid.
+// clone returns a copy to which leaves can be added. If that fails, the tree is still valid. Bundle
+// and tiles only grow, so the copy appends to the same memory: only the last copy may be used.
 func (t *tree) clone() (*tree, error) {
 	next := *t
-	next.bundle, next.tiles = slices.Clone(t.bundle), slices.Clone(t.tiles)
-	for level, tile := range t.tiles {
-		next.tiles[level] = slices.Clone(tile)
-	}
+	next.tiles = slices.Clone(t.tiles)
 	var err error
 	next.peaks, err = copyTree(t.peaks)
 	return &next, err
@@ -61,7 +59,7 @@ func (t *tree) add(leaf []byte) (err error) {
 			t.bundle); err != nil {
 			return err
 		}
-		t.bundle = make([]byte, 0, len(t.bundle)) // the next one is about as long
+		t.bundle = make([]byte, 0, len(t.bundle)*9/8) // the next one is about as long
 	}
 	put := func(path string, tile []byte) { err = errors.Join(err, t.complete(path, tile)) }
 	t.tiles.Add(number, hash, put)

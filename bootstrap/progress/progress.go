@@ -67,7 +67,7 @@ type Requests struct {
 	following chan struct{} // a counting semaphore
 
 	lock    sync.Mutex
-	answers [kept]answer // lock; of request n at index n modulo kept
+	answers map[uint64]answer // lock; of request n at n modulo kept
 }
 
 type answer struct {
@@ -80,7 +80,7 @@ func New(cfg Config) *Requests {
 	return &Requests{cfg: cfg, reads: rate.NewLimiter(perSecond, perSecond),
 		rereads:   rate.NewLimiter(perSecond, perSecond),
 		delays:    rate.NewLimiter(perSecond, perSecond),
-		following: make(chan struct{}, maxFollowing)}
+		following: make(chan struct{}, maxFollowing), answers: map[uint64]answer{}}
 }
 
 // Of returns how far a request is. The error is OVERLOADED if too many requests are read.

@@ -23,12 +23,11 @@ func selectorWord(s [4]byte) (w word) {
 	return w
 }
 
-func abiEncode(words ...word) []byte {
-	out := make([]byte, 0, wordSize*len(words))
+// abiHash returns keccak256(abi.encode(words)).
+func abiHash(words ...word) [32]byte {
+	encoded := make([]byte, 0, 8*wordSize) // on the stack; enough for identities and handles
 	for _, w := range words {
-		out = append(out, w[:]...)
+		encoded = append(encoded, w[:]...)
 	}
-	return out
+	return Keccak256(encoded)
 }
-
-func abiHash(words ...word) [32]byte { return Keccak256(abiEncode(words...)) }

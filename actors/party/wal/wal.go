@@ -63,6 +63,7 @@ type Log struct {
 	size   int64  // of file
 	offset int64  // of the next entry
 	sum    uint32 // checksum of the last entry
+	framed []byte // entries of the last write, which have no secrets; at most maxGroup bytes
 	broken error  // of a sync that failed
 	sync   func(*os.File) error
 }
@@ -349,17 +350,14 @@ func (l *Log) write(groups []group) error {
 	if l.broken != nil {
 		return l.broken
 	}
-	size := 0
-	for _, g := range groups {
-		size += g.size
-	}
-	b, sum, count := make([]byte, 0, size), l.sum, 0
+	b, sum, count := l.framed[:0], l.sum, 0
 	for _, g := range groups {
 		for _, content := range g.entries {
 			b, sum = frame(b, content, sum)
 		}
 		count += len(g.entries)
 	}
+	l.framed = b
 	if l.offset+int64(len(b)) > l.size {
 		if err := l.begin(); err != nil {
 			return err
