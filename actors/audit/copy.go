@@ -36,6 +36,13 @@ type Copy struct {
 	anchored int // number of anchors that were compared
 
 	checkpoint []byte // the newest one
+	earliest   Dated  // of the last update
+}
+
+// Dated is a leaf of a public release.
+type Dated struct {
+	Leaf uint64
+	Time int64 // of its statement, in Unix seconds
 }
 
 // NewCopy returns a copy without leaves. It keeps all labels in memory, 40 bytes for each release.
@@ -59,6 +66,10 @@ func (c *Copy) Fault() string { return c.fault }
 
 // Checkpoint returns the newest checkpoint that was checked, nil before the first update.
 func (c *Copy) Checkpoint() []byte { return c.checkpoint }
+
+// Earliest returns the first public release with the earliest time of those that the last update
+// has added, before any fault. It is zero if none has a time.
+func (c *Copy) Earliest() Dated { return c.earliest }
 
 var (
 	// ErrInvalid means that a source shows a log that is not valid. Its files could be read.
@@ -85,6 +96,7 @@ const (
 func (c *Copy) Update(ctx context.Context, from Source, use func(number uint64, leaf []byte) error,
 ) (signed time.Time, err error) {
 	next := *c
+	next.earliest = Dated{}
 	if next.checkpoint, err = from.ReadCheckpoint(ctx); err != nil {
 		return signed, fmt.Errorf("read the checkpoint: %w", err)
 	}
@@ -133,7 +145,10 @@ func (c *Copy) Update(ctx context.Context, from Source, use func(number uint64, 
 // add checks the next leaf. After a fault it only follows the tree.
 func (c *Copy) add(leaf []byte) error {
 	if c.fault == "" {
-		_, err := c.replay.Add(leaf)
+		statement, err := c.replay.Add(leaf)
+		if at := statement.Time; at > 0 && (c.earliest.Time == 0 || at < c.earliest.Time) {
+			c.earliest = Dated{c.Size(), at}
+		}
 		if _, unread := errors.AsType[errReread](err); unread {
 			return err
 		}

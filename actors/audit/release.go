@@ -1,8 +1,6 @@
 package audit
 
 import (
-	"encoding/base64"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"strconv"
@@ -119,49 +117,17 @@ func (r *Release) User() (permit messages.AdmitUser, found bool, err error) {
 // Encode returns the entry of a release. It is the same as from json.Marshal, which takes several
 // times as long.
 func (r *Release) Encode() []byte {
-	b := make([]byte, 0, 600+256*len(r.Inputs)+2*len(r.Permit))
-	text := func(before string, value []byte) {
-		b = hex.AppendEncode(append(append(b, before...), "0x"...), value)
-	}
-	number := func(before string, value uint64) {
-		b = strconv.AppendUint(append(b, before...), value, 10)
-	}
-	binary := func(before string, value []byte) {
-		if len(value) > 0 {
-			b = append(base64.StdEncoding.AppendEncode(append(b, before...), value), '"')
-		}
-	}
-	number(`{"request":"`, uint64(r.Request.Chain))
-	number(`/`, r.Request.Number)
-	text(`/`, r.Request.Digest[:])
-	text(`","subject":"`, r.Subject[:])
-	text(`","key":"`, r.Key[:])
-	b = append(b, `","inputs":[`...)
+	b := make(jsonText, 0, 500+256*len(r.Inputs)+2*len(r.Permit)).request(r.Request)
+	b = b.hex(`,"subject":`, r.Subject[:]).hex(`,"key":`, r.Key[:]).raw(`,"inputs":[`)
 	for i, input := range r.Inputs {
-		if i > 0 {
-			b = append(b, ',')
-		}
-		text(`{"handle":"`, input.Handle[:])
-		text(`","app":"`, input.App[:])
-		text(`","identity":"`, input.Identity[:])
-		b = append(b, '"')
-		binary(`,"signature":"`, input.Signature)
-		b = append(b, '}')
+		b = b.item(i).hex(`{"handle":`, input.Handle[:]).hex(`,"app":`, input.App[:])
+		b = b.hex(`,"identity":`, input.Identity[:]).base64(`,"signature":`, input.Signature).raw("}")
 	}
-	number(`],"block":{"Number":`, uint64(r.Block.Number))
-	text(`,"Hash":"`, r.Block.Hash[:])
-	number(`"},"final":`, uint64(r.Final))
-	b = strconv.AppendInt(append(b, `,"time":`...), r.Time, 10)
-	b = strconv.AppendBool(append(b, `,"partial":`...), r.Partial)
-	number(`,"unlogged":`, r.Unlogged)
-	if r.TimeKey != (messages.TimeKey{}) {
-		number(`,"timeKey":{"chain":`, uint64(r.TimeKey.Chain))
-		text(`,"key":"`, r.TimeKey.Key[:])
-		number(`","time":`, r.TimeKey.Time)
-		b = append(b, '}')
-	}
-	binary(`,"permit":"`, r.Permit)
-	return append(b, '}')
+	b = b.number(`],"block":{"Number":`, uint64(r.Block.Number)).hex(`,"Hash":`, r.Block.Hash[:])
+	b = b.number(`},"final":`, uint64(r.Final)).time(r.Time)
+	b = strconv.AppendBool(b.raw(`,"partial":`), r.Partial)
+	b = b.number(`,"unlogged":`, r.Unlogged).timeKey(r.TimeKey)
+	return b.base64(`,"permit":`, r.Permit).raw("}")
 }
 
 // Decode reads an entry.

@@ -32,6 +32,26 @@ type Statement struct {
 	BlockHash messages.Hash    `json:"blockHash,omitzero"`
 }
 
+// encode returns the same as json.Marshal.
+func (s *Statement) encode() []byte {
+	b := make(jsonText, 0, 160+70*len(s.Handles)).request(s.Request).raw(`,"handles":[`)
+	for i := range s.Handles {
+		b = b.item(i).hex("", s.Handles[i][:])
+	}
+	b = b.raw("]")
+	if s.Reader != (messages.Address{}) {
+		b = b.hex(`,"reader":`, s.Reader[:])
+	}
+	if s.Delegator != (messages.Address{}) {
+		b = b.hex(`,"delegator":`, s.Delegator[:])
+	}
+	b = b.number(`,"block":`, uint64(s.Block)).time(s.Time).timeKey(s.TimeKey)
+	if s.BlockHash != (messages.Hash{}) {
+		b = b.hex(`,"blockHash":`, s.BlockHash[:])
+	}
+	return b.raw("}")
+}
+
 func parseStatement(b []byte) (s Statement, err error) {
 	if err := json.Unmarshal(b, &s); err != nil {
 		return s, fmt.Errorf("read a statement: %w", err)
@@ -85,8 +105,8 @@ func (n nonces) leavesOf(r Release) (leaves []unnumbered, openings [][]byte, err
 			statement.Handles = append(statement.Handles, input.Handle)
 			public.bases = append(public.bases, publicBase(input.Identity))
 		}
-		if public.body, err = json.Marshal(statement); err != nil || r.Unlogged == 0 {
-			return []unnumbered{public}, [][]byte{nil}, err
+		if public.body = statement.encode(); r.Unlogged == 0 {
+			return []unnumbered{public}, [][]byte{nil}, nil
 		}
 		notice, err := Notice{Unlogged: r.Unlogged}.leaf()
 		return []unnumbered{{kind: notice.kind, body: notice.body}, public}, [][]byte{nil, nil}, err
@@ -97,11 +117,7 @@ func (n nonces) leavesOf(r Release) (leaves []unnumbered, openings [][]byte, err
 			return nil, nil, errors.New("a release to a user has no signature for its label")
 		}
 		statement.Handles = []messages.Handle{input.Handle}
-		content, err := json.Marshal(statement)
-		if err != nil {
-			return nil, nil, err
-		}
-		opening := n.open(input.Identity, "statement", content)
+		opening := n.open(input.Identity, "statement", statement.encode())
 		// The permit has a commitment of its own, because it names all handles that the user requested,
 		// also those of other owners.
 		ofPermit := n.open(input.Identity, "permit", r.Permit)

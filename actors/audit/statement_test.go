@@ -25,6 +25,17 @@ func TestEntriesAreJSON(t *testing.T) {
 	}
 }
 
+// A statement is JSON with all its fields.
+func TestStatementsAreJSON(t *testing.T) {
+	for _, s := range []Statement{{}, {Request: requestID(1), Handles: []messages.Handle{{2}, {3}},
+		Reader: messages.Address{4}, Delegator: messages.Address{5}, Block: 6, Time: -7,
+		TimeKey: messages.TimeKey{Chain: 8, Key: messages.KeyID{9}, Time: 10}, BlockHash: messages.Hash{11}}} {
+		if got, want := s.encode(), must(json.Marshal(s))(t); !bytes.Equal(got, want) {
+			t.Errorf("the statement is\n%s, want\n%s", got, want)
+		}
+	}
+}
+
 // Leaves are computed again from entries, also by later versions. They must stay the same.
 func TestLeavesOfAnEntryStayTheSame(t *testing.T) {
 	nonces := must(newNonces(bytes.Repeat([]byte{7}, 32)))(t)

@@ -123,19 +123,15 @@ func (c *logCopy) read(ctx context.Context, path string) ([]byte, error) {
 	return (*c.party.Load())(ctx, path)
 }
 
-// update copies what is new in the log up to its checkpoint, and its keys. It passes each new
-// leaf to use, again if the update is repeated after an error. It reports whether the checkpoint is
-// another one than before.
-func (c *logCopy) update(ctx context.Context, keys []byte, from partyFiles,
-	use func(number uint64, leaf []byte)) (changed bool, err error) {
+// update copies what is new in the log up to its checkpoint, and its keys. It reports whether the
+// checkpoint is another one than before.
+func (c *logCopy) update(ctx context.Context, keys []byte, from partyFiles) (
+	changed bool, err error) {
 	if string(from.checkpoint) == string(c.stored(layout.CheckpointPath)) {
 		return false, nil
 	}
 	before := c.copy.Size()
-	_, err = c.copy.Update(ctx, from, func(number uint64, leaf []byte) error {
-		use(number, leaf)
-		return c.add(number, leaf)
-	})
+	_, err = c.copy.Update(ctx, from, c.add)
 	if err == nil {
 		c.pending[keysFile] = keys
 		err = c.save(before)

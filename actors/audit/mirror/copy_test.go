@@ -44,7 +44,7 @@ func TestCopyIsBounded(t *testing.T) {
 		party.release(all...)
 		await(t, "the leaves are copied", func() bool {
 			checkpoint := must(os.ReadFile(filepath.Join(party.folder, "checkpoint")))(t)
-			if _, err := c.update(t.Context(), keys, partyFiles{checkpoint, nil, *c.party.Load()}, func(uint64, []byte) {}); err != nil {
+			if _, err := c.update(t.Context(), keys, partyFiles{checkpoint, nil, *c.party.Load()}); err != nil {
 				t.Fatal(err)
 			}
 			return c.copy.Size() == uint64(301*(round+1))

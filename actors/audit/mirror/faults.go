@@ -23,13 +23,12 @@ type failure struct {
 
 // lateRelease returns what accuses a party of a new leaf whose release is dated long before a
 // checkpoint without it, "" if nothing does. An honest party publishes within seconds.
-func lateRelease(number uint64, leaf []byte, published time.Time) string {
-	read, err := audit.ReadLeaf(leaf)
-	at := time.Unix(read.Statement.Time, 0)
-	if err != nil || read.Statement.Time <= 0 || published.Sub(at) <= stuckTime {
+func lateRelease(release audit.Dated, published time.Time) string {
+	at := time.Unix(release.Time, 0)
+	if release.Time == 0 || published.Sub(at) <= stuckTime {
 		return ""
 	}
-	return fmt.Sprintf("leaf %d is dated %s, but was not in the log at %s", number,
+	return fmt.Sprintf("leaf %d is dated %s, but was not in the log at %s", release.Leaf,
 		at.UTC().Format(time.RFC3339), published.UTC().Format(time.RFC3339))
 }
 

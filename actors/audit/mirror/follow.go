@@ -201,12 +201,7 @@ func (m *Mirror) update(ctx context.Context, log *mirrored, keys []byte, from pa
 	m.mu.Lock()
 	before, published := log.Fault, log.published
 	m.mu.Unlock()
-	late := ""
-	changed, err := log.copy.update(ctx, keys, from, func(number uint64, leaf []byte) {
-		if late == "" && !published.IsZero() {
-			late = lateRelease(number, leaf, published)
-		}
-	})
+	changed, err := log.copy.update(ctx, keys, from)
 	if err != nil {
 		return err // the leaves will be read again
 	}
@@ -220,7 +215,7 @@ func (m *Mirror) update(ctx context.Context, log *mirrored, keys []byte, from pa
 	if before == "" && now.Fault != "" {
 		m.publish(ctx, now.Party, now.Fault)
 	}
-	if late != "" {
+	if late := lateRelease(log.copy.copy.Earliest(), published); changed && late != "" {
 		m.accuse(ctx, now.Party, late)
 	}
 	return nil
