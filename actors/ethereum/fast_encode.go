@@ -69,6 +69,8 @@ func (b callData) number(n uint64) callData { return binary.BigEndian.AppendUint
 func (b callData) address(a common.Address) callData { return append(b.zeros(32-len(a)), a[:]...) }
 
 // padded appends bytes, and zeros up to the end of a word.
-func (b callData) padded(value []byte) callData { return append(b, value...).zeros(-len(value) & 31) }
+func (b callData) padded(value []byte) callData {
+	return append(b, value...).zeros(-len(value) & 31)
+}
 
 func (b callData) bytes(value []byte) callData { return b.number(uint64(len(value))).padded(value) }

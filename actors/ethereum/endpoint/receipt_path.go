@@ -118,7 +118,7 @@ func descend(node, key []byte) (next, rest []byte, leaf bool) {
 	if len(items) != 2 || len(items[0]) == 0 || len(items[0]) > 1+maxKeyHalves/2 {
 		return nil, nil, false
 	}
-	// The first half byte has two flags. The second is padding, unless the number of the others is odd.
+	// The first half byte has two flags. The second is padding, unless oddFlag is set.
 	const oddFlag, leafFlag = 1, 2
 	part := appendHalves(make([]byte, 0, 2+maxKeyHalves), items[0])
 	leaf = part[0]&leafFlag != 0
