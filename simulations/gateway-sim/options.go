@@ -6,16 +6,12 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
-	"strconv"
 	"strings"
 
 	"kmsgateway/simulations/report"
 	"kmsgateway/simulations/scenario"
 	"kmsgateway/simulations/simulator"
 )
-
-// maxSeeds is the max number of seeds in a sweep.
-const maxSeeds = 100_000
 
 // options is a parsed command line.
 type options struct {
@@ -51,8 +47,6 @@ func parse(args []string, progress io.Writer) (o options, err error) {
 		return o, fmt.Errorf("unexpected argument %q: use --scenario", flags.Arg(0))
 	case o.output != "text" && o.output != "json":
 		return o, fmt.Errorf("-o is text or json, not %q", o.output)
-	case o.seed != "" && o.seeds != "":
-		return o, errors.New("--seed or --seeds, not both")
 	case o.baseline != "" && (o.policy == "" || o.seeds == "" || o.baseline == o.out):
 		return o, errors.New("--baseline needs --policy, --seeds, and another folder than --out")
 	case o.revision != "" && o.revision != revision:
@@ -93,7 +87,7 @@ func (o options) withScenario() (_ options, err error) {
 	if o.plan, err = o.scenario.Compile(); err != nil {
 		return o, err
 	}
-	if o.first, o.last, err = seedsOf(o); err != nil {
+	if o.first, o.last, err = o.scenario.SeedRange(o.seed, o.seeds); err != nil {
 		return o, err
 	}
 	if o.out == "" {
@@ -112,33 +106,4 @@ func (o options) typed() string {
 		return o.named
 	}
 	return o.named + " --policy " + o.policy
-}
-
-// seedsOf parses --seed and --seeds.
-func seedsOf(o options) (first, last uint64, err error) {
-	first = o.scenario.Seeds.First
-	from, to, ranged := strings.Cut(o.seeds, "..")
-	switch {
-	case o.seed != "":
-		first, err = strconv.ParseUint(o.seed, 10, 64)
-		last = first
-	case o.seeds == "":
-		last = first
-	case ranged:
-		var invalid error
-		first, err = strconv.ParseUint(from, 10, 64)
-		last, invalid = strconv.ParseUint(to, 10, 64)
-		err = errors.Join(err, invalid)
-	default:
-		var count uint64
-		count, err = strconv.ParseUint(o.seeds, 10, 32)
-		last = first + count - 1
-	}
-	if err != nil {
-		return 0, 0, fmt.Errorf("seeds are numbers, and --seeds is A..B or N: %w", err)
-	}
-	if last < first || last-first >= maxSeeds {
-		return 0, 0, fmt.Errorf("seeds %d..%d: want 1 to %d of them", first, last, maxSeeds)
-	}
-	return first, last, nil
 }

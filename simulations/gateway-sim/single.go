@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"strings"
 	"testing"
 	"testing/synctest"
 
@@ -53,35 +52,11 @@ func conclude(o options, history simulator.History, err error, out, progress io.
 	if o.json {
 		err = json.NewEncoder(out).Encode(result)
 	} else {
-		err = printResult(out, o.out, result)
+		err = result.Print(out, o.out)
 	}
 	if err != nil {
 		fmt.Fprintln(progress, "gateway-sim:", err)
 		return report.ExitFailed
 	}
 	return result.Exit
-}
-
-// printResult prints a result as text: what did not hold first.
-func printResult(out io.Writer, dir string, r report.Result) error {
-	var b strings.Builder
-	fmt.Fprintf(&b, "%s, seed %d: %s\n", r.Scenario, r.Seed, r.Outcome)
-	for _, reason := range r.Reasons {
-		fmt.Fprintf(&b, "- %s\n", reason)
-	}
-	fmt.Fprintf(&b, "%d requests: %d fulfilled, %d rejected, %d expired, %d pending; p50 %.0f ms, "+
-		"p95 %.0f ms, p99 %.0f ms; %.0f s of virtual time\n", r.Requests, r.Fulfilled, r.Rejected,
-		r.Expired, r.Pending, r.P50, r.P95, r.P99, r.Virtual)
-	for _, v := range r.Verdicts {
-		fmt.Fprintf(&b, "%-35s %-11s %s\n", v.Title(), v.Status, v.Missing)
-		for _, violation := range v.Violations {
-			fmt.Fprintf(&b, "    %s\n", violation)
-		}
-	}
-	for _, l := range r.Limits {
-		fmt.Fprintf(&b, "%-35s %-11s %s, want %s\n", l.Title(), l.Status, l.Have, l.Want)
-	}
-	fmt.Fprintf(&b, "report in %s\n", dir)
-	_, err := io.WriteString(out, b.String())
-	return err
 }

@@ -45,9 +45,7 @@ func sweep(o options, out, progress io.Writer) int {
 	if err == nil && o.json {
 		err = json.NewEncoder(out).Encode(total)
 	} else if err == nil {
-		_, err = fmt.Fprintf(out, "%s, %sp50 %.0f ms, p99 %.0f ms\nreport in %s\n%s", total.Scenario,
-			total, total.P50.Median, total.P99.Median, o.out,
-			strings.Join(append(total.Replays, ""), "\n"))
+		err = total.Print(out, o.out)
 	}
 	if err != nil {
 		fmt.Fprintln(progress, "gateway-sim:", err)

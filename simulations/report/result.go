@@ -29,6 +29,7 @@ type Run struct {
 	History  simulator.History
 	// Deterministic tells whether the program repeats a seed exactly.
 	Deterministic bool
+	Testbed       bool // it ran on real processes
 }
 
 // replay returns the command that runs a seed again. With another revision it refuses to run.
@@ -50,7 +51,7 @@ type Result struct {
 	Deterministic bool `json:"deterministic"`
 	// TraceHash is the SHA-256 of history.jsonl, requests.csv and the digests of the ledgers.
 	TraceHash string `json:"trace_hash"`
-	Executor  string `json:"executor"`
+	Executor  string `json:"executor"` // "virtual time", or "real time" on the testbed
 	Exit      int    `json:"exit"`
 	Outcome   string `json:"outcome"` // held, broken or inconclusive
 	// Reasons says why the outcome is not held, one line for each invariant, limit and error.
@@ -93,6 +94,9 @@ func resultOf(run Run) Result {
 		Go: runtime.Version(), Executor: "virtual time", Requests: len(rows), Facts: len(h.Facts),
 		Errors: append([]string{}, h.Errors...), Faults: []faultSpan{},
 		Deterministic: run.Deterministic, Virtual: h.Ended.Sub(h.Began).Seconds()}
+	if run.Testbed {
+		result.Executor = "real time"
+	}
 	var took []float64
 	for _, row := range rows {
 		switch row.outcome {

@@ -26,7 +26,7 @@ func writeSummary(out io.Writer, run Run, r Result) error {
 	if run.Scenario.About != "" {
 		fmt.Fprintf(&b, "%s\n\n", cell(run.Scenario.About))
 	}
-	fmt.Fprintf(&b, "%.1f s of virtual time, revision %s, %s. Run it again: `%s`\n", r.Virtual,
+	fmt.Fprintf(&b, "%.1f s of %s, revision %s, %s. Run it again: `%s`\n", r.Virtual, r.Executor,
 		cell(r.Revision), r.Go, replay(run.Named, run.Seed, run.Revision))
 	if r.Deterministic {
 		fmt.Fprintf(&b, "(trace hash %s)\n", r.TraceHash)
@@ -81,4 +81,35 @@ func writeViolations(b *strings.Builder, r Result) {
 	for _, text := range r.Errors {
 		fmt.Fprintf(b, "- %s\n", cell(text))
 	}
+}
+
+// Print prints the result as text, what did not hold first. dir is the folder of its report.
+func (r Result) Print(out io.Writer, dir string) error {
+	var b strings.Builder
+	fmt.Fprintf(&b, "%s, seed %d: %s\n", r.Scenario, r.Seed, r.Outcome)
+	for _, reason := range r.Reasons {
+		fmt.Fprintf(&b, "- %s\n", reason)
+	}
+	fmt.Fprintf(&b, "%d requests: %d fulfilled, %d rejected, %d expired, %d pending; p50 %.0f ms, "+
+		"p95 %.0f ms, p99 %.0f ms; %.0f s of %s\n", r.Requests, r.Fulfilled, r.Rejected,
+		r.Expired, r.Pending, r.P50, r.P95, r.P99, r.Virtual, r.Executor)
+	for _, v := range r.Verdicts {
+		fmt.Fprintf(&b, "%-35s %-11s %s\n", v.Title(), v.Status, v.Missing)
+		for _, violation := range v.Violations {
+			fmt.Fprintf(&b, "    %s\n", violation)
+		}
+	}
+	for _, l := range r.Limits {
+		fmt.Fprintf(&b, "%-35s %-11s %s, want %s\n", l.Title(), l.Status, l.Have, l.Want)
+	}
+	fmt.Fprintf(&b, "report in %s\n", dir)
+	_, err := io.WriteString(out, b.String())
+	return err
+}
+
+// Print prints the sweep as text. dir is the folder of its report.
+func (s Sweep) Print(out io.Writer, dir string) error {
+	_, err := fmt.Fprintf(out, "%s, %sp50 %.0f ms, p99 %.0f ms\nreport in %s\n%s", s.Scenario, s,
+		s.P50.Median, s.P99.Median, dir, strings.Join(append(s.Replays, ""), "\n"))
+	return err
 }

@@ -45,7 +45,7 @@ const (
 	modeReplayedShare  mode = "replayed-share"    // a party returns an earlier response
 	modeAttack         mode = "attack"            // a strategy decides about the messages of hosts
 	modeRotation       mode = "rotation"
-	modeRollingUpgrade mode = "rolling-upgrade"
+	modeRollingUpgrade mode = "rolling-upgrade" // one host after the other gets this version
 )
 
 // targetKind is the kind of hosts that a mode affects.
@@ -64,7 +64,7 @@ type modeSpec struct {
 	links                      bool // uses others and direction
 	delay, jitter, loss, depth bool
 	instant                    bool           // has no end
-	kind                       simulator.Kind // "" if the simulator does not support it
+	kind                       simulator.Kind // "" if no executor supports it
 }
 
 // modes describes all modes. The checks, the schema and Compile use it.
@@ -104,7 +104,7 @@ func modes() map[mode]modeSpec {
 		modeReplayedShare:  {target: parties, kind: simulator.FaultReplay},
 		modeAttack:         {target: hosts, kind: simulator.FaultAttack},
 		modeRotation:       {instant: true},
-		modeRollingUpgrade: {target: nodes},
+		modeRollingUpgrade: {target: hosts, instant: true, kind: simulator.FaultUpgrade},
 	}
 }
 

@@ -80,7 +80,7 @@ func parse(path string, text []byte) (Scenario, error) {
 	if err := document.Check(rules, reflect.TypeFor[Scenario]()); err != nil {
 		return Scenario{}, err
 	}
-	s := defaults()
+	s := Defaults()
 	if err := document.Root.Decode(&s); err != nil {
 		return Scenario{}, messages.BadConfig(path, strings.Join(strings.Fields(err.Error()), " "))
 	}

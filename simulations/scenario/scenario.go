@@ -92,8 +92,8 @@ func allInvariants() (numbers []int) {
 	return numbers
 }
 
-// defaults returns the values of keys that a file leaves out.
-func defaults() Scenario {
+// Defaults returns the values of keys that a file leaves out.
+func Defaults() Scenario {
 	return Scenario{
 		Topology: simulator.Topology{Voters: 3, Profile: ledger.ProfileLAN,
 			Near: simulator.Link{Delay: 500 * time.Microsecond, Jitter: 500 * time.Microsecond},

@@ -170,7 +170,8 @@ func TestUnknownScenarioErrorListsBuiltins(t *testing.T) {
 func TestUnsupportedModesDoNotCompile(t *testing.T) {
 	unsupported := 0
 	for _, name := range modeNames() {
-		_, err := fault{Mode: mode(name)}.compile()
+		_, err := Scenario{Faults: []fault{{Mode: mode(name)}}}.CompileFor("any",
+			func(simulator.Kind) bool { return true })
 		if supported := modes()[mode(name)].kind != ""; supported != (err == nil) {
 			t.Errorf("%s: %v", name, err)
 		} else if !supported {
@@ -180,13 +181,15 @@ func TestUnsupportedModesDoNotCompile(t *testing.T) {
 	if unsupported == 0 {
 		t.Error("every mode is supported")
 	}
-	text := strings.Replace(plain, "mode: reorg, from: 2s, depth: 2, keep: true", "mode: rotation, from: 2s", 1)
-	s, err := parse("plain.yaml", []byte(text))
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err = s.Compile(); err == nil || !strings.Contains(err.Error(), "faults[1].mode") {
-		t.Errorf("error %v", err)
+	for _, mode := range []string{"rotation", "rolling-upgrade, select: [nodes]"} {
+		text := strings.Replace(plain, "mode: reorg, from: 2s, depth: 2, keep: true", "from: 2s, mode: "+mode, 1)
+		s, err := parse("plain.yaml", []byte(text))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, err = s.Compile(); err == nil || !strings.Contains(err.Error(), "faults[1].mode") {
+			t.Errorf("%s: error %v", mode, err)
+		}
 	}
 }
 

@@ -45,25 +45,25 @@ func stream(seed uint64, purpose string) *rand.Rand {
 	return rand.New(rand.NewPCG(mix(seed), hashed(purpose)))
 }
 
-// arrival is a request of the load.
-type arrival struct {
-	handles int
-	pause   time.Duration // until the next one
+// Arrival is a request of the load.
+type Arrival struct {
+	Handles int
+	Pause   time.Duration // until the next one
 }
 
-// arrivals draws the requests of the load, and returns how long it lasts.
-func (p Plan) arrivals(seed uint64) (all []arrival, lasts time.Duration) {
+// Arrivals draws the requests of the load, and returns how long it lasts.
+func (p Plan) Arrivals(seed uint64) (all []Arrival, lasts time.Duration) {
 	pauses, sizes := stream(seed, "arrivals"), stream(seed, "handles")
 	for range p.Load.Requests {
-		next := arrival{handles: draw(p.Draws.Handles, sizes, 1, max(1, p.Load.Handles)),
-			pause: draw(p.Draws.Arrivals, pauses, 0, p.Load.Every)}
-		all, lasts = append(all, next), lasts+next.pause
+		next := Arrival{Handles: draw(p.Draws.Handles, sizes, 1, max(1, p.Load.Handles)),
+			Pause: draw(p.Draws.Arrivals, pauses, 0, p.Load.Every)}
+		all, lasts = append(all, next), lasts+next.Pause
 	}
 	return all, lasts
 }
 
-// shifted returns the plan with each fault delayed by a draw of its own.
-func (p Plan) shifted(seed uint64) Plan {
+// Shifted returns the plan with each fault delayed by a draw of its own.
+func (p Plan) Shifted(seed uint64) Plan {
 	p.Faults = slices.Clone(p.Faults)
 	for i, f := range p.Faults {
 		random := stream(seed, fmt.Sprint(f.Kind, f.At, f.Targets))

@@ -36,10 +36,10 @@ func TestSmallerPlanKeepsItsDraws(t *testing.T) {
 	part.Load.Requests, part.Faults = 4, whole.Faults[1:]
 	seen := map[string]bool{}
 	for seed := range uint64(50) {
-		all, _ := whole.arrivals(seed)
-		first, _ := part.arrivals(seed)
-		at := whole.shifted(seed).Faults[1].At
-		if !slices.Equal(all[:4], first) || at != part.shifted(seed).Faults[0].At {
+		all, _ := whole.Arrivals(seed)
+		first, _ := part.Arrivals(seed)
+		at := whole.Shifted(seed).Faults[1].At
+		if !slices.Equal(all[:4], first) || at != part.Shifted(seed).Faults[0].At {
 			t.Errorf("seed %d draws other values for a part of the plan", seed)
 		}
 		seen[fmt.Sprint(all)], seen[at.String()] = true, true

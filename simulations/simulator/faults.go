@@ -1,10 +1,8 @@
 package simulator
 
 import (
-	"cmp"
 	"context"
 	"fmt"
-	"slices"
 	"sync"
 	"time"
 
@@ -62,7 +60,7 @@ func (s *simulation) schedule(f Fault) {
 			s.recordFault(injected)
 			return
 		}
-		injected.Hosts = s.resolve(f.Targets, random)
+		injected.Hosts = s.plan.Resolve(f.Targets, s.leaders(), random)
 		f.Targets = injected.Hosts // random targets are drawn once
 		if f.Kind == FaultReshare {
 			s.reshare(injected.Hosts)
@@ -145,67 +143,14 @@ func (s *simulation) sleep(d time.Duration) bool {
 	}
 }
 
-// resolve returns the hosts that names and selectors mean now, each once.
-func (s *simulation) resolve(names []string, random uint64) (hosts []string) {
-	for _, name := range names {
-		for _, host := range s.hostsOf(name, random) {
-			if !slices.Contains(hosts, host) {
-				hosts = append(hosts, host)
-			}
-		}
-	}
-	return hosts
-}
-
-func (s *simulation) hostsOf(name string, random uint64) (hosts []string) {
-	var nodes, followers, parties []string
-	leader := ""
+// leaders returns the nodes that consider themselves the leader now.
+func (s *simulation) leaders() (names []string) {
 	for _, n := range s.nodes {
-		nodes = append(nodes, n.plan.Name)
 		if n.leads() {
-			leader = n.plan.Name
-		} else {
-			followers = append(followers, n.plan.Name)
+			names = append(names, n.plan.Name)
 		}
 	}
-	for _, p := range s.parties {
-		parties = append(parties, p.host)
-	}
-	one := func(of []string) []string {
-		if len(of) == 0 {
-			return nil
-		}
-		at := random % uint64(len(of))
-		return of[at : at+1]
-	}
-	members := cmp.Or(s.plan.Keys.Members, len(parties))
-	switch name {
-	case TargetLeader:
-		if leader == "" {
-			return one(nodes) // there is no leader now
-		}
-		return []string{leader}
-	case TargetFollower:
-		return one(followers)
-	case TargetFollowers:
-		return followers
-	case TargetNode:
-		return one(nodes)
-	case TargetNodes:
-		return nodes
-	case TargetParties:
-		return parties
-	case TargetSpareParties:
-		return parties[s.plan.Topology.Threshold:members]
-	case TargetNewParties:
-		return parties[members:]
-	}
-	for _, host := range append(nodes, parties...) {
-		if host == name || s.regions[host] == messages.Region(name) {
-			hosts = append(hosts, host)
-		}
-	}
-	return hosts
+	return names
 }
 
 func (s *simulation) node(host string) *node {
@@ -294,22 +239,9 @@ func freeze(s *simulation, _ Fault, host string) func() error {
 // onLinks applies a fault to the links between a host and the other end, by direction.
 func (s *simulation) onLinks(f Fault, host string,
 	do func(from, to string) (heal func())) func() error {
-	others := s.resolve(f.Others, 0)
-	if len(f.Others) == 0 {
-		others = s.resolve([]string{TargetNodes, TargetParties}, 0)
-	}
-	targets := s.resolve(f.Targets, 0)
 	var heals []func()
-	for _, other := range others {
-		if other == host || len(f.Others) == 0 && slices.Contains(targets, other) {
-			continue
-		}
-		if f.Direction != DirectionIn {
-			heals = append(heals, do(host, other))
-		}
-		if f.Direction != DirectionOut {
-			heals = append(heals, do(other, host))
-		}
+	for _, link := range s.plan.LinksOf(f, host, s.leaders()) {
+		heals = append(heals, do(link[0], link[1]))
 	}
 	return withoutError(func() {
 		for _, heal := range heals {

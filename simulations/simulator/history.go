@@ -16,7 +16,8 @@ import (
 	"kmsgateway/simulations/invariants"
 )
 
-// History is the record of a run, for invariants and reports. Times are virtual.
+// History is the record of a run, for invariants and reports. Times are virtual, except on the
+// testbed.
 type History struct {
 	Seed   uint64
 	Began  time.Time // when the cluster was ready; the times of a Plan count from here
@@ -202,4 +203,14 @@ func (r *ledgerRecord) add(log raft.Log) {
 	for _, entry := range entries {
 		r.entries = append(r.entries, Entry{Index: log.Index, Entry: entry})
 	}
+}
+
+// LedgerOf returns the record of a node's log, which must be whole.
+func LedgerOf(node string, logs []raft.Log) Ledger {
+	var r ledgerRecord
+	for _, log := range logs {
+		r.add(log)
+		r.prefixes = append(r.prefixes, invariants.Prefix{Index: r.index, Digest: r.digest})
+	}
+	return Ledger{Node: node, Prefixes: r.prefixes, Entries: r.entries}
 }

@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// add returns the link with the problems of another one added.
-func (l Link) add(extra Link) Link {
+// Add returns the link with the problems of another one added.
+func (l Link) Add(extra Link) Link {
 	return Link{Delay: l.Delay + extra.Delay, Jitter: l.Jitter + extra.Jitter,
 		Loss: 1 - (1-l.Loss)*(1-extra.Loss)}
 }
@@ -250,7 +250,7 @@ func (n *Network) deliver(p packet) {
 func (l *link) draw(reliable bool) (delay time.Duration, arrives bool) {
 	now := l.base
 	for _, extra := range l.extras {
-		now = now.add(extra)
+		now = now.Add(extra)
 	}
 	delay = now.Delay + time.Duration(l.next()*float64(now.Jitter))
 	if l.cuts > 0 {

@@ -79,6 +79,14 @@ type Load struct {
 	Alarms   AlarmPlan     `yaml:"alarms"`
 }
 
+// Proof returns what the n-th request asks for, from 0 on.
+func (l Load) Proof(n int) messages.Proof {
+	if l.Quorum > 0 && (n+1)%l.Quorum == 0 {
+		return messages.ProofQuorum
+	}
+	return messages.ProofOpening
+}
+
 // Kind names a fault.
 type Kind string
 
@@ -115,6 +123,7 @@ const (
 	FaultRPCForeign   Kind = "rpc-foreign"    // endpoints of nodes and parties serve another chain
 	FaultAttack       Kind = "attack"         // nodes, parties; Attack
 	FaultReshare      Kind = "resharing"      // parties get the key; has no duration
+	FaultUpgrade      Kind = "upgrade"        // nodes, parties; has no duration; on the testbed only
 )
 
 // direction is the direction in which a link fails, seen from a fault's Targets.
@@ -166,7 +175,7 @@ func (f Fault) ofChain() bool {
 // ends returns when the fault is over, false if it lasts until the end of the run.
 func (f Fault) ends() (time.Duration, bool) {
 	return f.At + f.For, f.For > 0 || f.Kind == FaultReorg || f.Kind == FaultReshare ||
-		f.Kind == FaultSyncError || f.Kind == FaultTimeJump
+		f.Kind == FaultSyncError || f.Kind == FaultTimeJump || f.Kind == FaultUpgrade
 }
 
 // PartyName returns the host name of a party.

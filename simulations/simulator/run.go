@@ -22,13 +22,9 @@ var app = messages.Address{0xa9}
 
 // submit sends the n-th request to the chain.
 func (s *simulation) submit(n, handles int) {
-	load := s.plan.Load
 	request := messages.Requested{App: app, Key: s.key.Key,
 		Selector: messages.Selector{1, 2, 3, 4}, Options: messages.Options{
-			Proof: messages.ProofOpening, CallbackGasLimit: callbackGas, Deadline: noDeadline}}
-	if load.Quorum > 0 && (n+1)%load.Quorum == 0 {
-		request.Options.Proof = messages.ProofQuorum
-	}
+			Proof: s.plan.Load.Proof(n), CallbackGasLimit: callbackGas, Deadline: noDeadline}}
 	for i := range min(handles, len(s.handles)) {
 		request.Handles = append(request.Handles, s.handleFor(n, i, handles))
 		request.RegisteredAt = append(request.RegisteredAt, deployed)
@@ -37,10 +33,10 @@ func (s *simulation) submit(n, handles int) {
 }
 
 // submitAll submits the load's requests.
-func (s *simulation) submitAll(arrivals []arrival) {
+func (s *simulation) submitAll(arrivals []Arrival) {
 	for n, request := range arrivals {
-		s.submit(n, request.handles)
-		if !s.sleep(request.pause) {
+		s.submit(n, request.Handles)
+		if !s.sleep(request.Pause) {
 			return
 		}
 	}
@@ -78,7 +74,7 @@ func Run(seed uint64, plan Plan) (_ History, err error) {
 // run applies load and faults to a cluster that is ready.
 func (s *simulation) run() History {
 	began := time.Now()
-	arrivals, loaded := s.plan.arrivals(s.seed)
+	arrivals, loaded := s.plan.Arrivals(s.seed)
 	s.work.Go(func() { s.submitAll(arrivals) })
 	s.work.Go(s.submitPermits)
 	s.submitTallies()

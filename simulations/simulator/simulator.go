@@ -109,7 +109,7 @@ func New(dir string, seed uint64, plan Plan) (*simulation, error) {
 	for i := range key {
 		key[i] = byte(seed >> (8 * (i % 8)))
 	}
-	s := &simulation{seed: seed, plan: plan.shifted(seed), dir: dir,
+	s := &simulation{seed: seed, plan: plan.Shifted(seed), dir: dir,
 		entropy: &lockedReader{from: rand.NewChaCha8(key)},
 		random:  rand.New(rand.NewPCG(seed, seed)),
 		history: &recorder{dir: dir, votes: map[messages.Hash]vote{},
@@ -142,17 +142,7 @@ func New(dir string, seed uint64, plan Plan) (*simulation, error) {
 
 // link returns the healthy link between two hosts.
 func (s *simulation) link(from, to string) Link {
-	t := s.plan.Topology
-	a, b := s.regions[from], s.regions[to]
-	for _, link := range t.Links {
-		if link.From == a && link.To == b {
-			return link.Link
-		}
-	}
-	if a == b {
-		return t.Near
-	}
-	return t.Far
+	return s.plan.Topology.Between(s.regions[from], s.regions[to])
 }
 
 // endpointOf names the chain endpoint that a host calls.
