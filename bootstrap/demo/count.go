@@ -101,8 +101,7 @@ func (c *chainResults) request(e *contracts.GatewayContractDecryptionRequested, 
 		App:     messages.Address(e.App),
 		Key:     e.KeyId,
 		Options: messages.Options{Proof: messages.Proof(e.Options.Proof)},
-		Log: messages.LogRef{Block: messages.BlockRef{
-			Number: messages.Height(log.BlockNumber), Hash: messages.Hash(log.BlockHash)}},
+		Log:     logRef(log),
 	}
 	for _, handle := range e.Handles {
 		requested.Handles = append(requested.Handles, handle)
@@ -117,7 +116,12 @@ func (c *chainResults) end(gateway *contracts.GatewayContract, log types.Log) {
 		return
 	}
 	c.ended[id] = requestEnd{outcome: outcome, block: log.BlockHash, tx: log.TxHash}
-	c.order = append(c.order, messages.Ended{Request: id, Outcome: outcome})
+	c.order = append(c.order, messages.Ended{Request: id, Outcome: outcome, Log: logRef(log)})
+}
+
+func logRef(log types.Log) messages.LogRef {
+	return messages.LogRef{Tx: messages.Hash(log.TxHash), Block: messages.BlockRef{
+		Number: messages.Height(log.BlockNumber), Hash: messages.Hash(log.BlockHash)}}
 }
 
 // endingOf decodes an event that ends a request; false for any other.

@@ -132,11 +132,6 @@ func (n *inProcessNetwork) ask(ctx context.Context, t *testing.T, lifetime uint6
 	return messages.Requested{}, value{}
 }
 
-func (c *dappClient) optionsUntil(deadline uint64) contracts.Options {
-	return contracts.Options{Proof: uint8(messages.ProofOpening), CallbackGasLimit: 50_000,
-		Deadline: deadline, RefundTo: c.user.address}
-}
-
 // awaitFact waits for a fact about a request whose detail contains all texts.
 func (n *inProcessNetwork) awaitFact(ctx context.Context, name messages.FactName, id messages.RequestID,
 	want ...string) error {

@@ -32,12 +32,5 @@ func (c *dappClient) sealed(ctx context.Context, t *testing.T, text string) valu
 func (c *dappClient) packRequest(ctx context.Context, t *testing.T, proof messages.Proof,
 	secrets []value) []byte {
 	t.Helper()
-	var handles [][32]byte
-	for _, one := range secrets {
-		handles = append(handles, one.handle)
-	}
-	head := must(c.user.client.HeaderByNumber(ctx, nil))(t)
-	options := c.optionsUntil(head.Time + 3600)
-	options.Proof = uint8(proof)
-	return contracts.NewGatewayContract().PackRequestDecryption(handles, [4]byte{}, options)
+	return must(c.requestData(ctx, proof, secrets, 3600))(t)
 }
