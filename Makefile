@@ -36,6 +36,9 @@ npm: build ## the npm packages of dApp authors, in .build/npm (PLATFORMS=all for
 sim-bin: ## the simulator, as .build/gateway-sim; a seed repeats exactly, unless REPLAY=no; ATTACKS=FOLDER adds yours
 	go $(if $(filter no,$(REPLAY)),build,run ./simulations/overlay -attacks '$(ATTACKS)' --) $(STAMP) -o .build/ ./simulations/gateway-sim
 
+testbed-bin: ## what runs scenarios on real processes, as .build/gateway-testbed
+	go build $(STAMP) -o .build/ ./simulations/gateway-testbed
+
 sim: build sim-bin ## SEEDS (10) runs of each built-in scenario, or of SCENARIO, in virtual time
 	for name in $(or $(SCENARIO),$$(.build/gateway sim list | awk '{print $$1}')); do \
 		.build/gateway sim run "$$name" --seeds $(or $(SEEDS),10); done
@@ -60,7 +63,7 @@ start-%:
 	@$(MAKE) $*
 
 LONGER := keys kills partitions members upgrade faults drills pages ceremonies handovers nocgo benchmarks \
-	race-nodes race-networks race-simulations repeats defects services starters installs chains fuzz
+	race-nodes race-networks race-simulations repeats defects testbed services starters installs chains fuzz
 verify: ## check and all longer tests, or the targets that VERIFY names; at the end, what failed
 	.ci/verify $(or $(VERIFY),check $(LONGER))
 
@@ -109,8 +112,8 @@ keys kills partitions members upgrade faults: ## networks of processes: bootstra
 		-run "^($$(grep -ohP '^func \KTest\w+' bootstrap/demo/$@_*_test.go | paste -sd '|'))$$"
 
 PREVIOUS := $(CACHE)/previous/$(shell cat bootstrap/upgrade/previous)
-upgrade installs: $(PREVIOUS)/gateway
-upgrade installs: export PREVIOUS_GATEWAY := $(PREVIOUS)/gateway
+upgrade installs testbed: $(PREVIOUS)/gateway
+upgrade installs testbed: export PREVIOUS_GATEWAY := $(PREVIOUS)/gateway
 $(PREVIOUS)/gateway:
 	mkdir -p $(@D)/source && git archive $(notdir $(@D)) | tar -x -C $(@D)/source
 	go -C $(@D)/source build -ldflags '-X main.revision=$(notdir $(@D))' -o $(@D)/ ./bootstrap/gateway...
@@ -135,6 +138,10 @@ repeats: ## 100 seeds of the simulator repeat and 50 differ; its runtime with th
 defects: ## a defect is planted for each invariant, found within 50 seeds, and shrunk
 	.ci/go with $(MAKE) sim-bin # compiles most of what the test builds
 	$(VERIFYING) -run Defects ./simulations/overlay
+
+testbed: ## each fault of the testbed has its effect on real processes; as root, with iproute2, nftables and vde2
+	.ci/go with $(MAKE) build testbed-bin
+	$(VERIFYING) -parallel 2 -run OnProcesses ./simulations/gateway-testbed
 
 benchmarks: $(MODULES) ## each benchmark still runs; some wait by the real clock, so the machine should be idle
 	.ci/go test -tags npm -run '^$$' -bench . -benchtime 3x ./...

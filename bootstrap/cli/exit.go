@@ -21,7 +21,7 @@ const (
 	ExitUsage       = 64  // wrong command line, or a scenario that cannot be run
 	ExitMalformed   = 65  // malformed input
 	ExitTryAgain    = 75  // something is away for now: try again
-	exitPermission  = 77  // no permission
+	ExitPermission  = 77  // no permission
 	ExitConfig      = 78  // invalid configuration; a restart does not help
 	ExitInterrupted = 130 // stopped by a signal before it was done
 )
@@ -58,7 +58,7 @@ func ExitStatus(err error) int {
 	case errors.As(err, &netErr) && netErr.Op == "dial":
 		return ExitTryAgain
 	case errors.Is(err, fs.ErrPermission) && messages.CodeOf(err) == messages.CodeInternal:
-		return exitPermission
+		return ExitPermission
 	}
 	switch messages.CodeOf(err) {
 	case messages.CodeMalformedInput:
@@ -75,7 +75,7 @@ func ExitStatus(err error) int {
 	case messages.CodeUnknownKey:
 		return ExitNotFound
 	case messages.CodeACLDenied, messages.CodePolicy, messages.CodeIdentityRefused:
-		return exitPermission
+		return ExitPermission
 	default:
 		return ExitError
 	}

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"os/exec"
+	"slices"
 	"syscall"
 	"time"
 
@@ -17,9 +18,15 @@ import (
 	"kmsgateway/bootstrap/cli"
 )
 
-// simProgram is the program of the simulations. It is separate because they need package testing
-// for virtual time.
-const simProgram = "gateway-sim"
+// executor is a program that runs scenarios, and the command that builds it.
+type executor struct{ program, build string }
+
+// The executors are separate programs: virtual time needs package testing, and the testbed has a
+// client of a development chain.
+var (
+	simulator = executor{"gateway-sim", "make sim-bin"}
+	testbed   = executor{"gateway-testbed", "make testbed-bin"}
+)
 
 // simStopTime is how long the simulations may take to stop after SIGTERM.
 const simStopTime = 10 * time.Second
@@ -40,6 +47,8 @@ func (s simStatus) Error() string {
 		return "an invariant or a limit of the scenario is broken; see the report"
 	case exitInconclusive:
 		return "nothing is broken, but something could not be checked; see the report"
+	case cli.ExitPermission:
+		return "the testbed lacks a right or a program"
 	default:
 		return fmt.Sprintf("the simulation ended with status %d", int(s))
 	}
@@ -48,7 +57,7 @@ func (s simStatus) Error() string {
 // exit returns the documented exit statuses unchanged; any other is an error.
 func (s simStatus) exit() int {
 	switch s {
-	case exitBroken, exitInconclusive, cli.ExitUsage:
+	case exitBroken, exitInconclusive, cli.ExitUsage, cli.ExitPermission:
 		return int(s)
 	default:
 		return cli.ExitError
@@ -64,7 +73,7 @@ func simCommand() *cobra.Command {
 	var form output
 	form.flag(list)
 	list.RunE = func(cmd *cobra.Command, _ []string) error {
-		return simulate(cmd, form, "--list")
+		return simulator.print(cmd, form, "--list")
 	}
 	sim.AddCommand(list, simRunCommand(), simReplayCommand(), simShrinkCommand(),
 		simRequestCommand(), simCompareCommand(), simPlotCommand())
@@ -79,7 +88,9 @@ func simRunCommand() *cobra.Command {
 			"scenario, checks the invariants and writes a report: run.json, summary.md, requests.csv, " +
 			"history.jsonl, timeline.html. Exits 0 if all invariants and the scenario's own limits " +
 			"hold, 10 if one is broken, 11 if one could not be checked. After an interruption, the " +
-			"same command goes on with the seeds that are left.",
+			"same command goes on with the seeds that are left. With --on testbed, nodes and parties " +
+			"are processes in network namespaces, in real time, and an interrupted sweep begins again. " +
+			"That needs Linux and root; it exits 77 if a right or a program is missing.",
 		Args: cli.Exactly(1),
 	}
 	flags := run.Flags()
@@ -89,16 +100,30 @@ func simRunCommand() *cobra.Command {
 	flags.String("baseline", "", "folder in which the seeds also run without --policy, to compare")
 	flags.String("out", "", "folder of the report; default gateway-data/sim/NAME/seed-N")
 	flags.String("revision", "", "refuse to run if the simulator was built from another revision")
+	on := flags.String("on", "simulator", "simulator or testbed")
+	flags.String("previous", "", "on the testbed: the gateway program before a rolling-upgrade")
 	var form output
 	form.flag(run)
 	run.RunE = func(cmd *cobra.Command, args []string) error {
 		options := []string{"--scenario", args[0]}
-		for _, name := range []string{"seed", "seeds", "policy", "baseline", "out", "revision"} {
-			if value := flags.Lookup(name).Value.String(); value != "" {
-				options = append(options, "--"+name, value)
-			}
+		chosen, refused := simulator, []string{"previous"}
+		if *on == "testbed" {
+			chosen, refused = testbed, []string{"policy", "baseline"}
+		} else if *on != "simulator" {
+			return cli.Usage(fmt.Errorf("--on is simulator or testbed, not %q", *on))
 		}
-		return simulate(cmd, form, options...)
+		for _, name := range []string{"seed", "seeds", "policy", "baseline", "out", "revision",
+			"previous"} {
+			value := flags.Lookup(name).Value.String()
+			if value == "" {
+				continue
+			}
+			if slices.Contains(refused, name) {
+				return cli.Usage(fmt.Errorf("--%s: the %s does not support it", name, *on))
+			}
+			options = append(options, "--"+name, value)
+		}
+		return chosen.print(cmd, form, options...)
 	}
 	return run
 }
@@ -115,7 +140,7 @@ func simReplayCommand() *cobra.Command {
 	until := replay.Flags().String("until", "", "the last event: the number of a line in "+
 		"history.jsonl, a time such as 12.5s, or the first fact with a name such as party_blamed")
 	replay.RunE = func(cmd *cobra.Command, args []string) error {
-		return runSimulator(cmd, cmd.OutOrStdout(), "--replay", args[0], "--until", *until)
+		return simulator.run(cmd, cmd.OutOrStdout(), "--replay", args[0], "--until", *until)
 	}
 	return replay
 }
@@ -133,7 +158,7 @@ func simShrinkCommand() *cobra.Command {
 	invariant := shrink.Flags().String("invariant", "", "number of the one that must stay broken; "+
 		"default: the first failure in the report")
 	shrink.RunE = func(cmd *cobra.Command, args []string) error {
-		return runSimulator(cmd, cmd.OutOrStdout(), "--shrink", args[0], "--out", *out,
+		return simulator.run(cmd, cmd.OutOrStdout(), "--shrink", args[0], "--out", *out,
 			"--invariant", *invariant)
 	}
 	return shrink
@@ -152,7 +177,7 @@ func simCompareCommand() *cobra.Command {
 	var form output
 	form.flag(compare)
 	compare.RunE = func(cmd *cobra.Command, args []string) error {
-		return simulate(cmd, form, "--compare", args[0], "--with", args[1])
+		return simulator.print(cmd, form, "--compare", args[0], "--with", args[1])
 	}
 	return compare
 }
@@ -169,7 +194,7 @@ func simPlotCommand() *cobra.Command {
 	}
 	out := draw.Flags().String("out", ".", "folder for the files")
 	draw.RunE = func(cmd *cobra.Command, args []string) error {
-		return runSimulator(cmd, cmd.OutOrStdout(), append([]string{"--plot", *out}, args...)...)
+		return simulator.run(cmd, cmd.OutOrStdout(), append([]string{"--plot", *out}, args...)...)
 	}
 	return draw
 }
@@ -192,13 +217,13 @@ func simRequestCommand() *cobra.Command {
 			return err
 		}
 		var stdout bytes.Buffer
-		err := runSimulator(cmd, &stdout, "--report", args[0], "--request", args[1])
+		err := simulator.run(cmd, &stdout, "--report", args[0], "--request", args[1])
 		if err != nil {
 			return err
 		}
 		var timeline *admin.Timeline
 		if err := json.Unmarshal(stdout.Bytes(), &timeline); err != nil {
-			return fmt.Errorf("read the output of %s: %w", simProgram, err)
+			return fmt.Errorf("read the output of %s: %w", simulator.program, err)
 		}
 		if timeline == nil {
 			return fmt.Errorf("request %s of %s: %w", args[1], args[0], admin.ErrNotFound)
@@ -209,8 +234,8 @@ func simRequestCommand() *cobra.Command {
 	return request
 }
 
-// simulate runs the program of the simulations. It prints text and JSON; YAML is converted here.
-func simulate(cmd *cobra.Command, form output, args ...string) error {
+// print runs the program. It prints text and JSON; YAML is converted here.
+func (e executor) print(cmd *cobra.Command, form output, args ...string) error {
 	if err := form.check(); err != nil {
 		return err
 	}
@@ -220,10 +245,10 @@ func simulate(cmd *cobra.Command, form output, args ...string) error {
 	}
 	args = append(args, "-o", format)
 	if form != outputYAML {
-		return runSimulator(cmd, cmd.OutOrStdout(), args...)
+		return e.run(cmd, cmd.OutOrStdout(), args...)
 	}
 	var stdout bytes.Buffer
-	err := runSimulator(cmd, &stdout, args...)
+	err := e.run(cmd, &stdout, args...)
 	if stdout.Len() > 0 {
 		text, yamlErr := yamlOf(stdout.Bytes())
 		if yamlErr == nil {
@@ -234,9 +259,9 @@ func simulate(cmd *cobra.Command, form output, args ...string) error {
 	return err
 }
 
-// runSimulator runs the program of the simulations. The error has its exit status.
-func runSimulator(cmd *cobra.Command, stdout io.Writer, args ...string) error {
-	program, err := cli.Find(simProgram, "make sim-bin")
+// run runs the program. The error has its exit status.
+func (e executor) run(cmd *cobra.Command, stdout io.Writer, args ...string) error {
+	program, err := cli.Find(e.program, e.build)
 	if err != nil {
 		return err
 	}
@@ -252,7 +277,7 @@ func runSimulator(cmd *cobra.Command, stdout io.Writer, args ...string) error {
 	case errors.As(err, &exited):
 		return simStatus(exited.ExitCode())
 	case err != nil:
-		return fmt.Errorf("run %s: %w", simProgram, err)
+		return fmt.Errorf("run %s: %w", e.program, err)
 	}
 	return nil
 }
