@@ -29,8 +29,20 @@ type Kind struct {
 	Window   time.Duration
 }
 
-// Router sends a message to the virtual actor (kind, id) and activates it if needed. It never
-// blocks. The message may be lost. Replies go to sender, which may be nil.
+// Router sends messages to virtual actors and activates them if needed. It never blocks. Messages
+// may be lost.
 type Router interface {
+	// Send sends a message to the actor (kind, id). Replies go to sender, which may be nil.
 	Send(kind, id string, msg any, sender *actor.PID)
+	// SendAll sends all that is for the actors of one node as one message. Each actor still receives
+	// its own part, and fails alone.
+	SendAll([]Message)
+}
+
+// Message is what SendAll sends to one actor.
+type Message struct {
+	Kind, ID string     // of the receiver
+	ReplyTo  *actor.PID // in place of Kind and ID: the sender of the message that this one answers
+	Body     any
+	Sender   *actor.PID // may be nil
 }

@@ -270,7 +270,7 @@ func (c *Core) createActors(context.Context) (err error) {
 	})
 	c.updateParties()
 	proxies := kms.Config{Parties: cfg.Keys.AllParties, Client: cfg.Dial, Receipt: cfg.Receipt,
-		Joint:   func() bool { return allReadJoint(c.ledger.Members()) },
+		Joint: func() bool { return allReadJoint(c.ledger.Members()) }, Router: c.host,
 		Monitor: c.monitor, Publish: cfg.Publish, Clock: cfg.Clock, Rand: cfg.Rand}
 	if err := c.host.Register(kms.Kind(proxies)); err != nil {
 		return err

@@ -42,8 +42,8 @@ type RPC interface {
 
 // Messenger sends messages to other nodes. Messages may be lost.
 type Messenger interface {
-	// Send sends an envelope to a member of the table. It never blocks.
-	Send(node string, envelope []byte)
+	// Send sends envelopes to a member of the table, as one message. It never blocks.
+	Send(node string, envelopes ...[]byte)
 	// OnMessage registers the handler of received envelopes. from is "" if the implementation does
 	// not know the sender.
 	OnMessage(handler func(from string, envelope []byte))

@@ -92,7 +92,7 @@ func (d *Dispatcher) Health() messages.Health {
 //
 // Handles: Admitted, UserAdmitted, Sent, Superseded, Closed, Unwound, MemberTable, DecryptDeferred,
 // its timers.
-// Sends: Decrypt and DecryptUser to the request's virtual actor.
+// Sends: Decrypt and DecryptUser to the requests' virtual actors, in one message for each node.
 // On restart: reads all open rows from the ledger and sends them as if for the first time.
 type dispatcherActor struct {
 	dispatcher  *Dispatcher
@@ -102,12 +102,14 @@ type dispatcherActor struct {
 	self        *actor.PID
 	dueTimer    *time.Timer // for the next request
 	rereadTimer *time.Timer // for the next reading of all rows
+	draining    bool        // mailboxDrained is in the mailbox
 }
 
-// Messages of the timers.
+// Messages that the dispatcher sends to itself.
 type (
-	tick   struct{}
-	reread struct{}
+	tick           struct{} // a request is due
+	reread         struct{}
+	mailboxDrained struct{} // every message that was in the mailbox has been processed
 )
 
 // Receive handles one message.
@@ -144,13 +146,20 @@ func (a *dispatcherActor) Receive(ctx actor.Context) {
 	case reread:
 		a.readRows(now)
 	case tick:
+	case mailboxDrained:
+		a.draining = false
+		a.pump(now)
+		return
 	case *actor.Stopping, *actor.Restarting:
 		a.stop()
 		return
 	default:
 		return
 	}
-	a.pump(now)
+	if !a.draining { // the other requests of the block are in the mailbox
+		a.draining = true
+		ctx.Send(a.self, mailboxDrained{})
+	}
 }
 
 // readRows replaces the rows by those of the ledger, which is newer than every message so far.
@@ -184,12 +193,14 @@ func (a *dispatcherActor) onDeferred(msg messages.DecryptDeferred, now time.Time
 
 // pump sends the requests that are due and sets the timer for the next one.
 func (a *dispatcherActor) pump(now time.Time) {
+	var due []actors.Message
 	a.scheduler.pump(now, a.lookup, func(requested messages.Requested, attempt uint32) {
 		a.publish(messages.Fact{Name: messages.FactDecryptPosted, At: now,
 			Request: requested.Request, Block: requested.Log.Block, Count: int(attempt)})
-		a.dispatcher.config.Router.Send(actors.KindRequest, requested.Request.String(),
-			a.command(requested, attempt), a.self)
+		due = append(due, actors.Message{Kind: actors.KindRequest, ID: requested.Request.String(),
+			Body: a.command(requested, attempt), Sender: a.self})
 	})
+	a.dispatcher.config.Router.SendAll(due)
 	if at, ok := a.scheduler.nextDue(); ok {
 		a.dueTimer = a.later(a.dueTimer, max(0, at.Sub(now)), tick{})
 	}

@@ -6,6 +6,7 @@ import (
 	"iter"
 	"log/slog"
 	"math/rand/v2"
+	"runtime"
 	"slices"
 	"sync"
 	"testing"
@@ -40,6 +41,7 @@ type testDispatcher struct {
 	table     messages.MemberTable
 	posts     []messages.Decrypt
 	at        []time.Duration // time of each post since the start
+	together  []int           // number of posts in each call of SendAll
 	facts     []messages.Fact
 	started   time.Time
 	system    *actor.ActorSystem
@@ -106,6 +108,17 @@ func (w *testDispatcher) Send(kind, id string, msg any, _ *actor.PID) {
 	}
 	w.posts = append(w.posts, decrypt)
 	w.at = append(w.at, time.Since(w.started))
+}
+
+func (w *testDispatcher) SendAll(all []actors.Message) {
+	for _, m := range all {
+		w.Send(m.Kind, m.ID, m.Body, m.Sender)
+	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if len(all) > 0 {
+		w.together = append(w.together, len(all))
+	}
 }
 
 func (w *testDispatcher) publish(_ context.Context, fact messages.Fact) {
@@ -190,6 +203,22 @@ func (w *testDispatcher) posted() (numbers []uint64, attempts []uint32) {
 		attempts = append(attempts, post.Attempt)
 	}
 	return numbers, attempts
+}
+
+func TestRequestsOfABlockArePostedTogether(t *testing.T) {
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1)) // the block is in the mailbox before it is read
+	runTest(t, func(t *testing.T, w *testDispatcher) {
+		w.start(t, 100)
+		var block []any
+		for number := range uint64(40) {
+			w.admit(newRequest(number+1, 1))
+			block = append(block, messages.Admitted{Requested: newRequest(number+1, 1)})
+		}
+		w.send(block...)
+		if numbers, _ := w.posted(); len(numbers) != 40 || len(w.together) > 2 {
+			t.Errorf("%d requests were posted, in messages of %v", len(numbers), w.together)
+		}
+	})
 }
 
 func TestAdmittedRequestIsPostedAtOnceAndRepeated(t *testing.T) {

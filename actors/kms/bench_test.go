@@ -22,6 +22,7 @@ func BenchmarkProxy(b *testing.B) {
 	party := kmstest.NewParty(1)
 	one := list(parties[0])
 	kind := kms.Kind(kms.Config{Parties: one, Monitor: kms.NewPartyMonitor(one, list[messages.KeyInfo]()),
+		Router:  kmstest.Router{Root: system.Root},
 		Client:  func(messages.PartyInfo) (kms.Client, error) { return party, nil },
 		Publish: func(context.Context, messages.Fact) {}})
 	proxy := system.Root.Spawn(actor.PropsFromProducer(func() actor.Actor { return kind.New("1") }))

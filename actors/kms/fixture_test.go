@@ -13,6 +13,7 @@ import (
 	"github.com/asynkron/protoactor-go/actor"
 	"go.uber.org/goleak"
 
+	"kmsgateway/actors"
 	"kmsgateway/actors/kms"
 	"kmsgateway/actors/kms/kmstest"
 	"kmsgateway/messages"
@@ -33,6 +34,7 @@ type fixture struct {
 
 	mu        sync.Mutex
 	responses []any
+	together  []int       // number of answers in each call of SendAll
 	at        []time.Time // of each response
 	facts     []messages.Fact
 	dialled   []string // addresses with an open client
@@ -126,6 +128,7 @@ func newFixture(t *testing.T) *fixture {
 	}
 	f.monitor = kms.NewPartyMonitor(f.currentParties, f.currentKeys)
 	f.config = kms.Config{Parties: f.currentParties, Monitor: f.monitor, Client: f.dial,
+		Router: router{f},
 		Publish: func(_ context.Context, fact messages.Fact) {
 			f.mu.Lock()
 			defer f.mu.Unlock()
@@ -141,6 +144,14 @@ func newFixture(t *testing.T) *fixture {
 		}
 	}))
 	return f
+}
+
+// SendAll passes on the answers of a proxy.
+func (r router) SendAll(answers []actors.Message) {
+	r.mu.Lock()
+	r.together = append(r.together, len(answers))
+	r.mu.Unlock()
+	kmstest.Router{Root: r.root}.SendAll(answers)
 }
 
 func (f *fixture) dial(party messages.PartyInfo) (kms.Client, error) {

@@ -43,6 +43,7 @@ type Config struct {
 	Receipt Receipt // nil leaves it to the parties to read the events
 	// Joint reports whether all nodes read joint signatures. An answer may be for any of them.
 	Joint   func() bool
+	Router  actors.Router // takes the answers
 	Monitor *PartyMonitor
 	Timeout time.Duration // for requests without a budget; 0 means defaultTimeout
 	Publish messages.Publish

@@ -49,6 +49,9 @@ func TestProxyBatchesRequests(t *testing.T) {
 		answers = append(answers, f.wait(0)...)
 		wantCalls("full batches", 1, 10, 64, 64)
 		f.wantShares(append(answers, f.wait(10*ms)...), 0, 139)
+		if !slices.Equal(f.together, []int{1, 10, 64, 64}) {
+			t.Errorf("the answers left in messages of %v, want one for each call", f.together)
+		}
 	})
 }
 

@@ -68,10 +68,12 @@ type fixture struct {
 	user       userState
 	tally      tallyState
 	latency    time.Duration // of parties
-	derived    sync.Map      // results of derive: the master key never changes
+	started    time.Time
+	derived    sync.Map // results of derive: the master key never changes
 
 	mu       sync.Mutex // guards the following fields
 	sent     []sentRequest
+	together []int            // number of questions in each call of SendAll
 	routed   map[string][]any // messages by kind of the receiver
 	combined []any
 	facts    []messages.Fact
@@ -283,13 +285,11 @@ func (f *fixture) start() {
 		func(*actor.ActorSystem) *slog.Logger { return slog.New(slog.DiscardHandler) }))
 	aggregator := f.system.Root.Spawn(actor.PropsFromFunc(f.aggregator))
 	f.t.Cleanup(func() { f.system.Root.Stop(aggregator) })
-	start := time.Now()
+	f.started = time.Now()
 	var err error
 	f.requests, err = request.New(request.Config{
-		Router: router(func(kind, id string, message any, sender *actor.PID) {
-			f.route(time.Since(start), kind, id, message, sender)
-		}),
-		Users: f, Ciphertexts: f, Keys: f, Tally: f.storedTally, States: f.partyStates, Home: regions[0],
+		Router: f,
+		Users:  f, Ciphertexts: f, Keys: f, Tally: f.storedTally, States: f.partyStates, Home: regions[0],
 		Able:       func(key messages.KeyInfo) int { return f.able(key) },
 		Aggregator: aggregator, Chain: chain, Gateway: gateway, Clock: time.Now,
 		Publish: func(_ context.Context, fact messages.Fact) {
@@ -328,9 +328,22 @@ func (f *fixture) nextRequest() {
 	f.spawn()
 }
 
-type router func(kind, id string, message any, sender *actor.PID)
+// Send implements actors.Router.
+func (f *fixture) Send(kind, id string, message any, sender *actor.PID) {
+	f.route(time.Since(f.started), kind, id, message, sender)
+}
 
-func (r router) Send(kind, id string, message any, sender *actor.PID) { r(kind, id, message, sender) }
+// SendAll implements actors.Router.
+func (f *fixture) SendAll(all []actors.Message) {
+	for _, m := range all {
+		f.Send(m.Kind, m.ID, m.Body, m.Sender)
+	}
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if len(all) > 0 {
+		f.together = append(f.together, len(all))
+	}
+}
 
 // route passes requests to the scripted parties and records all other messages.
 func (f *fixture) route(at time.Duration, kind, id string, message any, sender *actor.PID) {

@@ -53,6 +53,7 @@ func (r *request) requestShares(ctx actor.Context, q *round, now time.Time) prog
 		extra = max(asking.First-key.Threshold, 0)
 	}
 	parties, progress := nextParties(answers.shareTracker, order, extra, now)
+	questions := make([]actors.Message, 0, len(parties))
 	for _, p := range parties {
 		slowAfter := cmp.Or(asking.NextAfter, r.requests.slowed(hedgeAfter(r.states, p.Index)))
 		if !answers.request(p.Index, now.Add(slowAfter)) {
@@ -63,10 +64,12 @@ func (r *request) requestShares(ctx actor.Context, q *round, now time.Time) prog
 			Name: messages.FactShareRequested, Request: r.id, Party: p.Index, Region: p.Region,
 			Detail: q.what,
 		})
-		r.requests.cfg.Router.Send(actors.KindKMS(string(p.Region)), strconv.Itoa(int(p.Index)),
-			q.message(messages.Ask{Request: r.id, Party: p.Index, Key: key.Key, Epoch: key.Epoch,
-				Budget: r.deadline.Sub(now)}), ctx.Self())
+		questions = append(questions, actors.Message{Kind: actors.KindKMS(string(p.Region)),
+			ID: strconv.Itoa(int(p.Index)), Sender: ctx.Self(),
+			Body: q.message(messages.Ask{Request: r.id, Party: p.Index, Key: key.Key, Epoch: key.Epoch,
+				Budget: r.deadline.Sub(now)})})
 	}
+	r.requests.outbox.send(r, questions)
 	if progress == outOfReach && answers.next() {
 		return r.requestShares(ctx, q, now)
 	}

@@ -46,6 +46,7 @@ const (
 // parties.
 type Requests struct {
 	cfg      Config
+	outbox   *outbox
 	fetches  chan struct{} // semaphore of fetches
 	live     atomic.Int64  // requests with an actor
 	waiting  atomic.Int64  // of these, requests below the threshold
@@ -67,7 +68,7 @@ func New(cfg Config) (*Requests, error) {
 	if err := cfg.validate(); err != nil {
 		return nil, err
 	}
-	return &Requests{cfg: cfg, fetches: make(chan struct{}, maxFetches),
+	return &Requests{cfg: cfg, outbox: newOutbox(cfg.Router), fetches: make(chan struct{}, maxFetches),
 		parties: make(map[messages.PartyIndex]partyRecord)}, nil
 }
 

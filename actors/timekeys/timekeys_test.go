@@ -15,6 +15,7 @@ import (
 	"github.com/asynkron/protoactor-go/actor"
 	"go.uber.org/goleak"
 
+	"kmsgateway/actors"
 	"kmsgateway/actors/timekeys"
 	"kmsgateway/messages"
 )
@@ -33,6 +34,7 @@ func at(seconds uint64) messages.TimeKey { return messages.TimeKey{Key: signing,
 // node has the service, and in place of the parties an actor that needs 50 ms for a key.
 type node struct {
 	*timekeys.Keys
+	actors.Router   // only Send is called
 	t               *testing.T
 	config          timekeys.Config
 	master          [96]byte

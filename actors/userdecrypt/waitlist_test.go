@@ -33,8 +33,9 @@ var (
 // fixture is the service with a fake ledger, a fake chain and fake request actors.
 type fixture struct {
 	*userdecrypt.UserDecryption
-	system   *actor.ActorSystem
-	waitlist *actor.PID
+	actors.Router // only Send is called
+	system        *actor.ActorSystem
+	waitlist      *actor.PID
 
 	mu          sync.Mutex
 	rows        map[messages.RequestID]messages.Row

@@ -128,13 +128,33 @@ func (h *Host) Unbind(kind string) { h.toSupervisor(bind{kind: kind}) }
 // leader if none is known, and all messages while the host is full or stopping. It also drops
 // messages for another node that may not be sent between nodes.
 func (h *Host) Send(kind, id string, message any, sender *actor.PID) {
-	switch node := h.Owner(kind, id); node {
-	case h.config.Self:
-		h.toSupervisor(delivery{to: actorID{kind: kind, id: id}, message: message, sender: sender})
-	case "":
-		h.counts.dropped.Add(1)
-	default:
-		h.sendRemote(node, messages.Envelope{Kind: kind, ID: id, Message: message}, sender)
+	h.SendAll([]actors.Message{{Kind: kind, ID: id, Body: message, Sender: sender}})
+}
+
+// SendAll implements actors.Router. It drops what Send drops.
+func (h *Host) SendAll(all []actors.Message) {
+	var local []actors.Message
+	remote := map[string][]actors.Message{}
+	for _, m := range all {
+		switch node := h.nodeOf(m); node {
+		case h.config.Self:
+			local = append(local, m)
+		case "":
+			h.counts.dropped.Add(1)
+		default:
+			remote[node] = append(remote[node], m)
+		}
+	}
+	for node, all := range remote {
+		h.sendRemote(node, all...)
+	}
+	for _, m := range local {
+		d := delivery{to: actorID{kind: m.Kind, id: m.ID}, message: m.Body, sender: m.Sender}
+		if m.ReplyTo != nil {
+			send(h.root, m.ReplyTo, d)
+		} else {
+			h.toSupervisor(d)
+		}
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
+	"reflect"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -36,7 +37,7 @@ const requests = 30 // of each test
 func runInMemory(t *testing.T, m *memoryMessengers, test func(*testing.T, *testCluster)) {
 	synctest.Test(t, func(t *testing.T) {
 		m.random = rand.New(rand.NewPCG(1, 2)).Float64
-		m.endpoints = map[string]*memoryMessenger{}
+		m.endpoints, m.sent = map[string]*memoryMessenger{}, map[string][]int{}
 		c := newTestCluster(t, m)
 		test(t, c)
 		c.close(t)
@@ -279,6 +280,32 @@ func TestRetriesSucceedDespiteLossDuplicationAndDelay(t *testing.T) {
 				}
 			}
 		})
+}
+
+func TestEachNodeGetsOneMessageForAllItsActors(t *testing.T) {
+	m := &memoryMessengers{}
+	runInMemory(t, m, func(t *testing.T, c *testCluster) {
+		table := c.updateMembers(allMembers...)
+		all := []actors.Message{{Kind: actors.KindRequest, ID: requestOwnedBy(table, "n2").String(),
+			Body: "it is refused, and the others arrive"}}
+		owned := map[string]int{}
+		for n := uint64(1); n <= requests; n++ {
+			id := requestOf(n).String()
+			all = append(all, actors.Message{Kind: actors.KindRequest, ID: id,
+				Body: messages.Closed{Request: requestOf(n), Outcome: messages.OutcomeExpired}})
+			owned[table.Owner(actors.KindRequest, id)]++
+		}
+		c.nodes["n1"].SendAll(all)
+		for _, one := range all[1:] {
+			c.await(t, one.ID+" has its part", func() bool {
+				return c.count(table.Owner(one.Kind, one.ID), one.Kind, one.ID, "Closed") == 1
+			})
+		}
+		want := map[string][]int{"n1 n2": {owned["n2"]}, "n1 n3": {owned["n3"]}}
+		if !reflect.DeepEqual(m.sent, want) {
+			t.Errorf("envelopes in each message: %v, want %v", m.sent, want)
+		}
+	})
 }
 
 // A response is only for the activation that sent the request: a later one would not know it.

@@ -393,7 +393,7 @@ func (s *supervisor) publish(a *activation, fact messages.FactName, code message
 	})
 }
 
-func send(ctx actor.Context, pid *actor.PID, message delivery) {
+func send(ctx actor.SenderContext, pid *actor.PID, message delivery) {
 	if message.sender == nil {
 		ctx.Send(pid, message.message)
 		return

@@ -235,6 +235,7 @@ type memoryMessengers struct {
 	lock      sync.Mutex
 	random    func() float64 // lock
 	endpoints map[string]*memoryMessenger
+	sent      map[string][]int // lock; by "from to", the number of envelopes in each message
 }
 
 // memoryMessenger is the Messenger of one host.
@@ -268,19 +269,24 @@ func (p *memoryMessenger) OnMessage(handler func(from string, envelope []byte)) 
 }
 
 // Send implements cluster.Messenger.
-func (p *memoryMessenger) Send(node string, envelope []byte) {
+func (p *memoryMessenger) Send(node string, envelopes ...[]byte) {
 	p.network.lock.Lock()
 	defer p.network.lock.Unlock()
 	if p.network.endpoints[p.node] != p || p.network.random() < p.network.loss {
 		return
 	}
+	p.network.sent[p.node+" "+node] = append(p.network.sent[p.node+" "+node], len(envelopes))
 	copies := 1
 	if p.network.random() < p.network.duplicate {
 		copies = 2
 	}
 	for range copies {
 		delay := time.Duration(p.network.random() * float64(p.network.delay))
-		time.AfterFunc(delay, func() { p.network.deliver(p.node, node, envelope) })
+		time.AfterFunc(delay, func() {
+			for _, envelope := range envelopes {
+				p.network.deliver(p.node, node, envelope)
+			}
+		})
 	}
 }
 

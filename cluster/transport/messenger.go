@@ -19,19 +19,22 @@ import (
 const (
 	// maxQueued messages wait for a peer: a few seconds of a busy node's traffic. More are dropped.
 	maxQueued = 1024
-	// maxBatch is the size in bytes from which on no further message is added to a write.
+	// maxBatch is the size in bytes from which on nothing further is added to a message or a write.
 	maxBatch = 64 << 10
+	// readBuffer is the size in bytes of a TLS record, so that its envelopes are delivered together.
+	readBuffer = 16 << 10
 	// redialAfter is the pause between two attempts to reach a peer.
 	redialAfter = 250 * time.Millisecond
 	// probeInterval is the time between two probes. A connection is replaced after two without an
 	// answer: TCP alone may need minutes after a partition.
 	probeInterval = 5 * time.Second
-	// probeLength stands in place of a message's length. The peer answers with one byte.
+	// probeLength stands in place of an envelope's length. The peer answers with one byte.
 	probeLength = 1<<32 - 1
 )
 
 // messenger implements cluster.Messenger. Each member dials one connection to each other, on which
-// it sends messages and probes. A message is its length (4, big-endian) and its bytes.
+// it sends messages and probes. A message is one envelope after the other, each as its length (4,
+// big-endian) and its bytes.
 type messenger struct {
 	network *tlsNetwork
 	handler atomic.Pointer[func(from string, envelope []byte)]
@@ -55,10 +58,25 @@ func (m *messenger) OnMessage(handler func(from string, envelope []byte)) {
 }
 
 // Send implements cluster.Messenger.
-func (m *messenger) Send(node string, envelope []byte) {
-	if s := (*m.senders.Load())[node]; s != nil && len(envelope) <= messages.MaxEnvelope {
+func (m *messenger) Send(node string, envelopes ...[]byte) {
+	var message []byte
+	for i, envelope := range envelopes {
+		if len(envelope) > messages.MaxEnvelope {
+			m.lost.Add(1)
+		} else {
+			message = appendEnvelope(message, envelope)
+		}
+		if len(message) >= maxBatch || message != nil && i == len(envelopes)-1 {
+			m.enqueue(node, message)
+			message = nil
+		}
+	}
+}
+
+func (m *messenger) enqueue(node string, message []byte) {
+	if s := (*m.senders.Load())[node]; s != nil {
 		select {
-		case s.queue <- envelope:
+		case s.queue <- message:
 			return
 		default:
 		}
@@ -116,10 +134,10 @@ func (m *messenger) serve(c *peerConn) {
 			m.network.publishPanic("a message", c.peer, reason)
 		}
 	}()
-	received := bufio.NewReader(c)
+	received := bufio.NewReaderSize(c, readBuffer)
 	for {
-		checked := received.Buffered() > 0 // with the message before
-		envelope, err := readMessage(received)
+		checked := received.Buffered() > 0 // with the envelope before
+		envelope, err := readEnvelope(received)
 		if err != nil {
 			return
 		}
@@ -142,9 +160,9 @@ func (m *messenger) serve(c *peerConn) {
 	}
 }
 
-// readMessage reads the next message, nil for a probe. After an error the connection must be
+// readEnvelope reads the next envelope, nil for a probe. After an error the connection must be
 // closed.
-func readMessage(from io.Reader) ([]byte, error) {
+func readEnvelope(from io.Reader) ([]byte, error) {
 	var size [4]byte
 	if _, err := io.ReadFull(from, size[:]); err != nil {
 		return nil, err
@@ -154,14 +172,14 @@ func readMessage(from io.Reader) ([]byte, error) {
 		return nil, nil
 	}
 	if length > messages.MaxEnvelope {
-		return nil, errors.New("the message is too long")
+		return nil, errors.New("the envelope is too long")
 	}
 	envelope := make([]byte, length)
 	_, err := io.ReadFull(from, envelope)
 	return envelope, err
 }
 
-func appendMessage(to, envelope []byte) []byte {
+func appendEnvelope(to, envelope []byte) []byte {
 	return append(binary.BigEndian.AppendUint32(to, uint32(len(envelope))), envelope...)
 }
 
@@ -199,20 +217,20 @@ func (s *messageSender) run() {
 			s.connect()
 		case <-probe.C:
 			s.probe()
-		case envelope := <-s.queue:
-			s.send(envelope)
+		case message := <-s.queue:
+			s.send(message)
 		}
 	}
 }
 
 // send writes a message together with those that wait behind it: each write costs a system call
 // and an encrypted record.
-func (s *messageSender) send(envelope []byte) {
+func (s *messageSender) send(message []byte) {
 	runtime.Gosched() // actors that are about to send do so first: a tenth less CPU
 	count := int64(1)
-	s.batch = appendMessage(s.batch[:0], envelope)
+	s.batch = append(s.batch[:0], message...)
 	for ; len(s.queue) > 0 && len(s.batch) < maxBatch; count++ {
-		s.batch = appendMessage(s.batch, <-s.queue)
+		s.batch = append(s.batch, <-s.queue...)
 	}
 	if !s.connect() || !s.write(s.batch) {
 		s.messenger.lost.Add(count)

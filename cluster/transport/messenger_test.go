@@ -79,10 +79,15 @@ func TestMessagesKeepTheirOrder(t *testing.T) {
 func TestMessagesOfAnySizeArrive(t *testing.T) {
 	nodes := transporttest.NewNetwork(t).OpenAll("n1", "n2")
 	got := collect(nodes["n2"])
-	for _, size := range []int{1, 100, messages.MaxEnvelope, 5000, messages.MaxEnvelope} {
-		nodes["n1"].Messenger().Send("n2", []byte(strings.Repeat("x", size)))
+	sizes := []int{1, 100, messages.MaxEnvelope, 5000, messages.MaxEnvelope, 7}
+	together := [][]byte{make([]byte, messages.MaxEnvelope+1)} // it alone is lost
+	for _, size := range sizes {
+		envelope := []byte(strings.Repeat("x", size))
+		nodes["n1"].Messenger().Send("n2", envelope)
+		together = append(together, envelope)
 	}
-	for _, size := range []int{1, 100, messages.MaxEnvelope, 5000, messages.MaxEnvelope} {
+	nodes["n1"].Messenger().Send("n2", together...)
+	for _, size := range slices.Repeat(sizes, 2) {
 		if received := <-got; len(received) != len("n1 ")+size {
 			t.Errorf("received %d bytes, want %d", len(received)-len("n1 "), size)
 		}

@@ -95,14 +95,16 @@ func remoteError(err error) error {
 }
 
 // Send implements cluster.Messenger.
-func (t *transport) Send(node string, envelope []byte) {
-	t.process.Send(node, topicMessage, bytes.Clone(envelope))
+func (t *transport) Send(node string, envelopes ...[]byte) {
+	t.process.Send(node, topicMessage, envelopes)
 }
 
 // OnMessage implements cluster.Messenger.
 func (t *transport) OnMessage(handle func(from string, envelope []byte)) {
 	t.process.Handle(topicMessage, func(from string, message any, _ func(any, error)) {
-		envelope, _ := message.([]byte)
-		handle(from, envelope)
+		envelopes, _ := message.([][]byte)
+		for _, envelope := range envelopes {
+			handle(from, bytes.Clone(envelope))
+		}
 	})
 }

@@ -75,16 +75,16 @@ func proxy(
 			Endpoints: []string{"three"}}}
 	}
 	keys := func() []messages.KeyInfo { return nil }
-	kind := kms.Kind(kms.Config{Parties: parties, Monitor: kms.NewPartyMonitor(parties, keys),
-		Publish: func(context.Context, messages.Fact) {},
-		Client: func(messages.PartyInfo) (kms.Client, error) {
-			return struct{ kms.Client }{client}, nil // hides Close: the Factory closes the client
-		}})
 	system := actor.NewActorSystem(
 		actor.WithDeadLetterThrottleInterval(time.Nanosecond), // its goroutine runs this long
 		actor.WithLoggerFactory(func(*actor.ActorSystem) *slog.Logger {
 			return slog.New(slog.DiscardHandler)
 		}))
+	kind := kms.Kind(kms.Config{Parties: parties, Monitor: kms.NewPartyMonitor(parties, keys),
+		Publish: func(context.Context, messages.Fact) {}, Router: Router{Root: system.Root},
+		Client: func(messages.PartyInfo) (kms.Client, error) {
+			return struct{ kms.Client }{client}, nil // hides Close: the Factory closes the client
+		}})
 	pid := system.Root.Spawn(actor.PropsFromProducer(func() actor.Actor {
 		return kind.New(strconv.Itoa(3))
 	}))

@@ -214,13 +214,13 @@ func spawnProxy(t testing.TB, c remote.Config) (*actor.RootContext, *actor.PID) 
 	party := c.Party
 	parties := func() []messages.PartyInfo { return []messages.PartyInfo{party} }
 	keys := func() []messages.KeyInfo { return nil }
+	system := silentSystem()
 	kind := kms.Kind(kms.Config{Parties: parties, Monitor: kms.NewPartyMonitor(parties, keys), Publish: c.Publish,
-		Clock: c.Clock,
+		Clock: c.Clock, Router: kmstest.Router{Root: system.Root},
 		Client: func(one messages.PartyInfo) (kms.Client, error) {
 			c.Party = one
 			return remote.Dial(c)
 		}})
-	system := silentSystem()
 	pid := system.Root.Spawn(actor.PropsFromProducer(func() actor.Actor { return kind.New("3") }))
 	t.Cleanup(func() {
 		if err := system.Root.PoisonFuture(pid).Wait(); err != nil {

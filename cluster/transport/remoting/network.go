@@ -69,12 +69,12 @@ func (n *network) UpdateMembers(table messages.MemberTable) {
 func (n *network) Close() error { return errors.Join(n.remoting.Close(), n.Network.Close()) }
 
 // Send implements cluster.Messenger.
-func (n *network) Send(node string, envelope []byte) {
+func (n *network) Send(node string, envelopes ...[]byte) {
 	if s := (*n.remoting.peers.Load())[node]; s != nil && !s.current.Load() {
-		n.remoting.Send(node, envelope)
+		n.remoting.Send(node, envelopes...)
 		return
 	}
-	n.shared.Send(node, envelope)
+	n.shared.Send(node, envelopes...)
 }
 
 // OnMessage implements cluster.Messenger.

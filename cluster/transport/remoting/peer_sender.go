@@ -98,17 +98,19 @@ func (r *Remoting) UpdateMembers(table messages.MemberTable) {
 	}
 }
 
-// Send implements cluster.Messenger.
-func (r *Remoting) Send(node string, envelope []byte) {
+// Send implements cluster.Messenger, with a message for each envelope.
+func (r *Remoting) Send(node string, envelopes ...[]byte) {
 	s := (*r.peers.Load())[node]
-	if s == nil || len(envelope) > messages.MaxEnvelope {
-		r.refused.Add(1)
-		return
-	}
-	select {
-	case s.queue <- envelope:
-	default:
-		r.lost.Add(1)
+	for _, envelope := range envelopes {
+		if s == nil || len(envelope) > messages.MaxEnvelope {
+			r.refused.Add(1)
+			continue
+		}
+		select {
+		case s.queue <- envelope:
+		default:
+			r.lost.Add(1)
+		}
 	}
 }
 
