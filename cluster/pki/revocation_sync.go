@@ -38,12 +38,13 @@ func (r *revocations) Serve(rpc memberRPC) {
 	})
 }
 
-// Fetch takes over the newer lists of another node.
-func (r *revocations) Fetch(ctx context.Context, rpc memberRPC, node string) error {
+// fetch takes over the newer lists of another node. A failed call is no error: it says nothing about
+// a list, also if the node's certificate is refused.
+func (r *revocations) fetch(ctx context.Context, rpc memberRPC, node string) error {
 	digest := sha256.Sum256(r.Signed())
 	signed, err := rpc.Call(ctx, node, revocationsTopic, digest[:])
 	if err != nil || len(signed) == 0 {
-		return err
+		return nil
 	}
 	return r.Accept(signed)
 }
@@ -102,7 +103,7 @@ func (s RevocationSync) update(ctx context.Context, members []string) {
 	var calls sync.WaitGroup
 	for i, member := range members {
 		calls.Go(func() {
-			switch err := s.Revocations.Fetch(calling, s.RPC, member); messages.CodeOf(err) {
+			switch err := s.Revocations.fetch(calling, s.RPC, member); messages.CodeOf(err) {
 			case messages.CodeIdentityRefused, messages.CodeMalformedInput, messages.CodeStorage:
 				refused[i] = fmt.Errorf("from %s: %w", member, err)
 			}

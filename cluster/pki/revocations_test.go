@@ -412,6 +412,9 @@ func TestInvalidRevocationsArePublished(t *testing.T) {
 		if known := sha256.Sum256(list.Signed()); from != "node-2" || !bytes.Equal(body, known[:]) {
 			return nil, fmt.Errorf("%s calls with %x", from, body)
 		}
+		if answer == nil {
+			return nil, messages.NewError(messages.CodeIdentityRefused, "call", "the certificate has expired")
+		}
 		return answer, nil
 	})
 	sync := RevocationSync{Revocations: list, RPC: fakeRPC{net, "node-2"},
@@ -420,6 +423,11 @@ func TestInvalidRevocationsArePublished(t *testing.T) {
 	sync.update(t.Context(), sync.Members())
 	if got := tc.facts.of(messages.FactRevocationsRefused); len(got) != 0 || list.Sequence() != 3 {
 		t.Errorf("an older list is published as invalid: %v, sequence %d", got, list.Sequence())
+	}
+	answer = nil
+	sync.update(t.Context(), sync.Members())
+	if got := tc.facts.of(messages.FactRevocationsRefused); len(got) != 0 {
+		t.Errorf("a refused call is published as an invalid list: %v", got)
 	}
 	answer = bytes.Replace(tc.list(9), []byte(`"list":"e`), []byte(`"list":"f`), 1)
 	sync.update(t.Context(), sync.Members())
