@@ -36,8 +36,7 @@ func (n *inProcessNetwork) writeNotes(ctx context.Context, count int) (
 	if err != nil {
 		return nil, nil, err
 	}
-	notes, requests = make([]value, count), make([]string, count)
-	writes := make([]string, count)
+	notes, writes := make([]value, count), make([]string, count)
 	first := n.user.nonce
 	workers := runtime.GOMAXPROCS(0)
 	var work errgroup.Group
@@ -51,11 +50,6 @@ func (n *inProcessNetwork) writeNotes(ctx context.Context, count int) (
 				}
 				data := contracts.NewSecretNote().PackWrite(note.salt, n.key.Key, ciphertext)
 				if writes[i], err = n.encoded(first+uint64(i), nil, gasRegister, data); err != nil {
-					return err
-				}
-				data = contracts.NewSecretNote().PackOpen(note.salt)
-				requests[i], err = n.encoded(first+uint64(count+i), n.fee(1), gasRequest, data)
-				if err != nil {
 					return err
 				}
 				notes[i] = note
@@ -72,7 +66,22 @@ func (n *inProcessNetwork) writeNotes(ctx context.Context, count int) (
 		}
 		n.chain.Mine()
 	}
+	if requests, err = n.signRequests(notes); err != nil {
+		return nil, nil, err
+	}
 	return notes, requests, n.awaitNonce(ctx, first+uint64(count))
+}
+
+// signRequests signs the user's next transactions, which request the notes.
+func (n *inProcessNetwork) signRequests(notes []value) (requests []string, err error) {
+	requests = make([]string, len(notes))
+	for i, note := range notes {
+		data := contracts.NewSecretNote().PackOpen(note.salt)
+		if requests[i], err = n.encoded(n.user.nonce+uint64(i), n.fee(1), gasRequest, data); err != nil {
+			return nil, err
+		}
+	}
+	return requests, nil
 }
 
 // encoded signs a transaction of the user to the notes contract and encodes it.
@@ -143,12 +152,13 @@ type requestBlocks struct{ asked, ended uint64 }
 
 // eventReader reads the events of the gateway contract during a load, each block once.
 type eventReader struct {
-	client   *dappClient
-	next     uint64 // block
-	requests []requestBlocks
-	byNote   map[messages.Handle]int
-	byID     map[messages.RequestID]int
-	ended    int
+	client    *dappClient
+	next      uint64 // block
+	requests  []requestBlocks
+	byNote    map[messages.Handle]int
+	byID      map[messages.RequestID]int
+	ended     int
+	fulfilled int // of the ended ones
 }
 
 // newReader starts at the latest block.
@@ -202,10 +212,13 @@ func (r *eventReader) look(ctx context.Context) error {
 			}
 			continue
 		}
-		if id, _, ends := endingOf(gateway, &logs[i]); ends {
+		if id, outcome, ends := endingOf(gateway, &logs[i]); ends {
 			if note, ours := r.byID[id]; ours {
 				r.requests[note].ended = logs[i].BlockNumber
 				r.ended++
+				if outcome == messages.OutcomeFulfilled {
+					r.fulfilled++
+				}
 			}
 		}
 	}

@@ -20,6 +20,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"kmsgateway/actors/audit"
 	"kmsgateway/bootstrap/admin"
 	"kmsgateway/bootstrap/config"
 	"kmsgateway/bootstrap/devnet"
@@ -32,18 +33,19 @@ var (
 )
 
 const (
-	// stepsADay is how often the clock is moved in a day. A certificate is renewed in its last eight
-	// hours, so a step must be shorter than these.
-	stepsADay = 4
+	// stepsADay is how often the clock is moved in a day. A certificate is renewed after 16 of its 24
+	// hours, so in every second step. A step takes longer than the 10 s between two looks at it.
+	stepsADay = 3
 	// restTime passes between the last result of a step and the next move of the clock. Parties
-	// publish their releases in it, and all look at their certificates, which they do every 10 s.
-	restTime = 11 * time.Second
+	// publish their releases in it.
+	restTime = audit.DefaultInterval
+	// newDays have new notes. Later days request these again, after every cache has dropped them:
+	// encrypting and writing them would take a quarter of the hour.
+	newDays = 2
 	// burstRate is the rate at which the requests of a step come, a second.
 	burstRate = 400
 	// refreshDays pass between two refreshes of the key.
 	refreshDays = 7
-	// checkedNotes of each step are compared with what the dApp has received.
-	checkedNotes = 50
 )
 
 // month is three nodes and three parties as processes, with a clock that the test moves. Chain and
@@ -54,6 +56,7 @@ type month struct {
 	network *devnet.Network
 	ahead   *atomic.Int64 // of the clock of all processes, in nanoseconds
 	sent    int           // requests
+	written [][]value     // notes, by step
 }
 
 // TestMonth makes what a month of operation leaves behind, and prints how it grows.
@@ -61,7 +64,7 @@ func TestMonth(t *testing.T) {
 	if *monthDays < 2 || *monthRate <= 0 {
 		t.Fatal("want DAYS of 2 or more, and a RATE above 0")
 	}
-	defer debug.SetGCPercent(debug.SetGCPercent(25)) // the chain takes gigabytes
+	defer debug.SetGCPercent(debug.SetGCPercent(50)) // the chain takes gigabytes
 	t.Setenv("GOGC", "")                             // nodes and parties collect as services do
 	ctx := t.Context()
 	m := startMonth(ctx, t)
@@ -201,10 +204,7 @@ func (m *month) refresh(ctx context.Context) {
 // step skips some hours, and has their requests made and settled.
 func (m *month) step(ctx context.Context, requests int) {
 	rest := time.After(restTime)
-	notes, asks, err := m.writeNotes(ctx, requests)
-	if err != nil {
-		m.t.Fatal(err)
-	}
+	notes, asks := m.nextNotes(ctx, requests)
 	<-rest
 	now := time.Now().Add(time.Duration(m.ahead.Add(int64(24 * time.Hour / stepsADay))))
 	head := time.Unix(int64(m.chain.BlockChain().CurrentBlock().Time), 0)
@@ -216,13 +216,26 @@ func (m *month) step(ctx context.Context, requests int) {
 	work, within := errgroup.WithContext(ctx)
 	work.Go(func() error { return m.sendOnSchedule(within, plan, asks) })
 	work.Go(func() error { return reader.await(within, plan.at(requests).Add(maxWait)) })
-	if err := work.Wait(); err != nil || reader.ended < requests {
-		m.t.Fatalf("%d of %d requests have ended after %d others: %v", reader.ended, requests, m.sent, err)
-	}
-	if err := m.awaitNotes(ctx, notes[max(requests-checkedNotes, 0):], func() {}); err != nil {
-		m.t.Fatal(err)
+	// The contract fulfils a request only with the plaintext of its ciphertext.
+	if err := work.Wait(); err != nil || reader.fulfilled < requests {
+		m.t.Fatalf("%d of %d requests were fulfilled after %d others: %v", reader.fulfilled, requests,
+			m.sent, err)
 	}
 	m.sent += requests
+}
+
+// nextNotes returns the notes of a step, and the transactions that request them.
+func (m *month) nextNotes(ctx context.Context, count int) ([]value, []string) {
+	if len(m.written) == newDays*stepsADay {
+		notes := m.written[m.sent/count%len(m.written)]
+		return notes, must(m.signRequests(notes))(m.t)
+	}
+	notes, asks, err := m.writeNotes(ctx, count)
+	if err != nil {
+		m.t.Fatal(err)
+	}
+	m.written = append(m.written, notes)
+	return notes, asks
 }
 
 // awaitHealth waits until every component of every process is healthy.
