@@ -103,7 +103,8 @@ func Start(config Config) *Mirror {
 	m := &Mirror{config: config, logs: map[string]*mirrored{}, busy: map[string]bool{},
 		failures: map[string]failure{}, accused: map[messages.PartyIndex]string{},
 		peers: map[string]listing{}, left: map[string]bool{},
-		reads: rate.NewLimiter(readsPerSecond, readsAtOnce), peerReads: semaphore.NewWeighted(peerReads)}
+		receipts: receipts{parties: map[messages.PartyIndex]*sample{}},
+		reads:    rate.NewLimiter(readsPerSecond, readsAtOnce), peerReads: semaphore.NewWeighted(peerReads)}
 	ctx, cancel := context.WithCancel(context.Background())
 	m.cancel = cancel
 	if m.broken = m.reopen(); m.broken == nil {

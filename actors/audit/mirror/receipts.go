@@ -54,21 +54,10 @@ type sample struct {
 	doubted bool      // another node has not found the leaf of one of these
 }
 
-// receipts are samples of what parties have signed. The zero value is empty.
+// receipts are samples of what parties have signed.
 type receipts struct {
 	mu      sync.Mutex
 	parties map[messages.PartyIndex]*sample
-}
-
-// of returns the sample of a party, which it begins if that is missing. r.mu is locked.
-func (r *receipts) of(party messages.PartyIndex, now time.Time) *sample {
-	if r.parties == nil {
-		r.parties = map[messages.PartyIndex]*sample{}
-	}
-	if r.parties[party] == nil {
-		r.parties[party] = &sample{began: now}
-	}
-	return r.parties[party]
 }
 
 // KeepReceipt may keep a party's receipt for a request that was made at a block time, in seconds.
@@ -79,7 +68,11 @@ func (m *Mirror) KeepReceipt(
 	now := m.config.Clock()
 	m.receipts.mu.Lock()
 	defer m.receipts.mu.Unlock()
-	s := m.receipts.of(party, now)
+	s := m.receipts.parties[party]
+	if s == nil {
+		s = &sample{began: now}
+		m.receipts.parties[party] = s
+	}
 	s.seen++
 	at := len(s.open)
 	if at == maxReceipts {
@@ -148,10 +141,11 @@ func (m *Mirror) searchAt(ctx context.Context, party messages.PartyIndex, nodes 
 	}
 	body, _ := json.Marshal(search{party, soughtFor(due)}) // ids and numbers cannot fail
 	m.work.Go(func() {
-		ctx, cancel := context.WithTimeout(ctx, readWait)
-		defer cancel()
 		for _, node := range nodes {
-			if _, err := m.config.RPC.Call(ctx, node, topicSearch, body); err != nil {
+			ctx, cancel := context.WithTimeout(ctx, readWait)
+			_, err := m.config.RPC.Call(ctx, node, topicSearch, body)
+			cancel()
+			if err != nil {
 				m.receipts.doubt(party, due)
 				return
 			}
