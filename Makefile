@@ -83,12 +83,12 @@ TEST  = -tags npm -count 1 -p 2 -ldflags='-s -linkmode=internal'
 race: $(MODULES) with-redis-server ## Go tests of most actors and of the cluster, under the race detector
 	.ci/go race $(TEST) $(RACED)
 
-# Whole networks mostly wait for blocks, so they begin first. Without cgo, other code multiplies secrets.
+# Without cgo, other code multiplies secrets.
 test: $(MODULES) with-chromium ## the other Go tests; those of points also without cgo
 	.ci/go test $(TEST) -parallel 8 $$(go list ./... | grep -vxFf <(printf '%s\n' $(RACED) kmsgateway/bootstrap/demo))
 	CGO_ENABLED=0 .ci/go test ./crypto/bls
 
-networks: $(MODULES) with-chromium ## Go tests of whole networks
+networks: $(MODULES) with-chromium ## Go tests of whole networks, which mostly wait for blocks
 	.ci/go test $(TEST) -parallel 8 ./bootstrap/demo
 
 contracts: drift ## Solidity: format, tests, gas against the committed snapshots
