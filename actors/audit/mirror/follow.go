@@ -199,7 +199,7 @@ func retrying(read readFile) readFile {
 func (m *Mirror) update(ctx context.Context, log *mirrored, keys []byte, from partyFiles) error {
 	began := m.config.Clock()
 	m.mu.Lock()
-	before, published := log.Fault, log.published
+	before, published := log.Fault, log.notBefore
 	m.mu.Unlock()
 	changed, err := log.copy.update(ctx, keys, from)
 	if err != nil {
@@ -207,7 +207,7 @@ func (m *Mirror) update(ctx context.Context, log *mirrored, keys []byte, from pa
 	}
 	m.mu.Lock()
 	if log.checkpoint = from.checkpoint; changed {
-		log.published = began
+		log.published, log.notBefore = began, log.Read
 	}
 	log.Size, log.Fault, log.Read = log.copy.copy.Size(), log.copy.copy.Fault(), began
 	now := log.AuditLog

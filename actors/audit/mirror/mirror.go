@@ -92,6 +92,9 @@ type mirrored struct {
 	checkpoint []byte     // the newest that this process has read
 	polls      int        // in which the checkpoint was the same
 	published  time.Time  // when the newest checkpoint was found
+	// notBefore is when the party last showed the checkpoint before. The newest one may be that old, if
+	// the party or this node was away since.
+	notBefore time.Time
 }
 
 // Start opens the copies and follows the logs until Stop. If the file cannot be used, the mirror

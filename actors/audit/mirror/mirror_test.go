@@ -312,30 +312,48 @@ func TestMirrorLimitsTheLogsOfAParty(t *testing.T) {
 }
 
 // A release that is dated long before a checkpoint without it was published late, or is dated back.
-// One from before the party was away is not.
+// One from before the party was away is not, also if the party returns with a checkpoint of that time
+// that the node has not seen.
 func TestMirrorNamesAPartyThatDatesAReleaseBack(t *testing.T) {
 	party := newTestParty(t, 3)
 	var later atomic.Int64 // how far the node's clock is ahead
-	var accused atomic.Bool
+	var away, missed, accused atomic.Bool
 	m := Start(Config{Path: filepath.Join(t.TempDir(), "mirror.db"), Poll: 10 * time.Millisecond,
-		Read: read(party), Parties: func() []messages.PartyInfo { return []messages.PartyInfo{party.info} },
-		Clock: func() time.Time { return time.Now().Add(time.Duration(later.Load())) },
+		Read: func(ctx context.Context, info messages.PartyInfo, address, path string, size uint64) (
+			[]byte, map[string][]byte, error) {
+			if away.Load() {
+				missed.Store(true)
+				return nil, nil, errors.New("away")
+			}
+			return read(party)(ctx, info, address, path, size)
+		},
+		Parties: func() []messages.PartyInfo { return []messages.PartyInfo{party.info} },
+		Clock:   func() time.Time { return time.Now().Add(time.Duration(later.Load())) },
 		Publish: func(_ context.Context, fact messages.Fact) {
-			if fact.Name != messages.FactLogFalse || !strings.Contains(fact.Detail, "leaf 4 is dated") {
+			if fact.Name != messages.FactLogFalse || !strings.Contains(fact.Detail, "leaf 6 is dated") {
 				t.Errorf("%+v", fact)
 			}
 			accused.Store(true)
 		}})
-	for request := range 3 {
-		party.release(request + 1)
+	copied := func(releases int) {
 		await(t, "the log is copied", func() bool {
 			logs := m.Logs()
-			return len(logs) == 1 && logs[0].Size == uint64(2*request+2)
+			return len(logs) == 1 && logs[0].Size == uint64(2*releases)
 		})
-		later.Store(int64(time.Hour))
 	}
+	party.release(1)
+	copied(1)
+	away.Store(true)
+	await(t, "the node misses the party", missed.Load)
+	party.release(2)
+	later.Store(int64(time.Hour))
+	away.Store(false)
+	copied(2)
+	party.release(3) // its checkpoint is the first that is known to be an hour later
+	copied(3)
+	party.release(4)
 	await(t, "the party is accused", accused.Load)
-	if health := m.Health(); health.Grade != messages.Degraded || !strings.Contains(health.Detail, "leaf 4") {
+	if health := m.Health(); health.Grade != messages.Degraded || !strings.Contains(health.Detail, "leaf 6") {
 		t.Errorf("%+v", health)
 	}
 	if err := m.Stop(); err != nil {
