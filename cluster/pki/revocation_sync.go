@@ -38,8 +38,8 @@ func (r *revocations) Serve(rpc memberRPC) {
 	})
 }
 
-// fetch takes over the newer lists of another node. A failed call is no error: it says nothing about
-// a list, also if the node's certificate is refused.
+// fetch takes over the newer lists of another node. A failed call is no error: it says nothing
+// about a list, also if the node's certificate is refused.
 func (r *revocations) fetch(ctx context.Context, rpc memberRPC, node string) error {
 	digest := sha256.Sum256(r.Signed())
 	signed, err := rpc.Call(ctx, node, revocationsTopic, digest[:])

@@ -92,8 +92,8 @@ type mirrored struct {
 	checkpoint []byte     // the newest that this process has read
 	polls      int        // in which the checkpoint was the same
 	published  time.Time  // when the newest checkpoint was found
-	// notBefore is when the party last showed the checkpoint before. The newest one may be that old, if
-	// the party or this node was away since.
+	// notBefore is when the party last showed the checkpoint before. The newest one may be that old,
+	// if the party or this node was away since.
 	notBefore time.Time
 }
 
@@ -106,8 +106,9 @@ func Start(config Config) *Mirror {
 	m := &Mirror{config: config, logs: map[string]*mirrored{}, busy: map[string]bool{},
 		failures: map[string]failure{}, accused: map[messages.PartyIndex]string{},
 		peers: map[string]listing{}, left: map[string]bool{},
-		receipts: receipts{parties: map[messages.PartyIndex]*sample{}},
-		reads:    rate.NewLimiter(readsPerSecond, readsAtOnce), peerReads: semaphore.NewWeighted(peerReads)}
+		receipts:  receipts{parties: map[messages.PartyIndex]*sample{}},
+		reads:     rate.NewLimiter(readsPerSecond, readsAtOnce),
+		peerReads: semaphore.NewWeighted(peerReads)}
 	ctx, cancel := context.WithCancel(context.Background())
 	m.cancel = cancel
 	if m.broken = m.reopen(); m.broken == nil {
