@@ -56,6 +56,9 @@ type usage struct {
 	Open   float64 // files and connections
 }
 
+// own returns the memory that the kernel can neither drop nor share with other processes, in MB.
+func (u usage) own() float64 { return u.Memory - u.Mapped }
+
 const (
 	// warmUp is the number of requests before a run, which open all connections.
 	warmUp = 5

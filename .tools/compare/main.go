@@ -157,7 +157,7 @@ func soak(ctx context.Context, o options) (err error) {
 		round, lost = round+1, lost+r.Lost
 		fmt.Printf("%5d  %4.0f  %6.0f  %16.1f  %9.1f", round, r.Rate, r.Latency, r.CPU, r.Idle)
 		for _, u := range []usage{r.Node, r.Party} {
-			fmt.Printf("  %8.0f  %7.0f  %7.1f  %10.0f", u.Memory-u.Mapped, u.Mapped, u.Disk, u.Open)
+			fmt.Printf("  %8.0f  %7.0f  %7.1f  %10.0f", u.own(), u.Mapped, u.Disk, u.Open)
 		}
 		fmt.Printf("  %4d\n", r.Lost)
 	})
@@ -279,7 +279,9 @@ func report(table *tabwriter.Writer, w workload, results [][2]result) error {
 		{"final block to broadcast, p50, ms", func(r result) float64 { return r.Latency }},
 		{"the same for requests of the first second", func(r result) float64 { return r.FirstLatency }},
 		{"resident memory of a node, MB", func(r result) float64 { return r.Node.Memory }},
+		{"the same without pages of files", func(r result) float64 { return r.Node.own() }},
 		{"resident memory of a party, MB", func(r result) float64 { return r.Party.Memory }},
+		{"the same without pages of files", func(r result) float64 { return r.Party.own() }},
 	} {
 		var base, this, ratios []float64
 		for _, pair := range results {
