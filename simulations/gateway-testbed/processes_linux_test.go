@@ -227,22 +227,28 @@ func TestNothingOutlivesAKillOnProcesses(t *testing.T) {
 	for lines := bufio.NewScanner(progress); lines.Scan() && !strings.Contains(lines.Text(), "apply"); {
 		t.Log(lines.Text())
 	}
-	left := func() (count int) {
-		files, _ := filepath.Glob("/proc/[0-9]*/environ")
-		for _, file := range files {
-			if text, _ := os.ReadFile(file); bytes.Contains(text, []byte(data)) {
-				count++
-			}
+	var processes []string
+	files, _ := filepath.Glob("/proc/[0-9]*/environ")
+	for _, file := range files {
+		if text, _ := os.ReadFile(file); bytes.Contains(text, []byte(data)) {
+			processes = append(processes, filepath.Dir(file))
 		}
-		return count
 	}
-	if mounts, _ := os.ReadFile("/proc/self/mounts"); left() < 6+15 || bytes.Contains(mounts, []byte(data)) {
-		t.Errorf("%d processes run; mounts of the machine:\n%s", left(), mounts)
+	if mounts, _ := os.ReadFile("/proc/self/mounts"); len(processes) < 6+15 || bytes.Contains(mounts, []byte(data)) {
+		t.Errorf("%d processes run; mounts of the machine:\n%s", len(processes), mounts)
 	}
 	_, _ = command.Process.Kill(), command.Wait()
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
 	defer cancel()
-	if devnet.WaitFor(ctx, 50*time.Millisecond, func() bool { return left() == 0 }) != nil {
-		t.Errorf("%d processes are left", left())
+	var threads []string // also of processes that hang while they exit
+	if devnet.WaitFor(ctx, 50*time.Millisecond, func() bool {
+		threads = nil
+		for _, process := range processes {
+			own, _ := filepath.Glob(process + "/task/*")
+			threads = append(threads, own...)
+		}
+		return len(threads) <= 1 // the orphan stays a zombie where init does not reap it
+	}) != nil {
+		t.Errorf("threads are left: %v", threads)
 	}
 }

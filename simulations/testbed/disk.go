@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"strconv"
 	"sync/atomic"
 	"syscall"
 	"time"
@@ -34,7 +35,22 @@ func (d *disk) mount(backing, at string) error {
 	if err != nil {
 		return fmt.Errorf("mount %s: %w", at, err)
 	}
-	return nil
+	return keepFromChildren()
+}
+
+// keepFromChildren sets close-on-exec on /dev/fuse, which go-fuse 2.12.1 omits for a direct mount.
+// A node that inherits it keeps the file system connected after the testbed is killed. It then
+// never exits, because closing its ledger waits for an answer.
+func keepFromChildren() error {
+	const open = "/proc/self/fd/"
+	entries, err := os.ReadDir(open)
+	for _, entry := range entries {
+		if target, _ := os.Readlink(open + entry.Name()); target == "/dev/fuse" {
+			descriptor, _ := strconv.Atoi(entry.Name()) // the kernel writes numbers
+			syscall.CloseOnExec(descriptor)
+		}
+	}
+	return err
 }
 
 // file is a file or folder of a disk.
