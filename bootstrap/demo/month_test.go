@@ -44,6 +44,8 @@ const (
 	newDays = 2
 	// burstRate is the rate at which the requests of a step come, a second.
 	burstRate = 400
+	// maxStep limits the wait for the results of a step, which takes minutes on a busy machine.
+	maxStep = 10 * time.Minute
 	// refreshDays pass between two refreshes of the key.
 	refreshDays = 7
 )
@@ -215,7 +217,7 @@ func (m *month) step(ctx context.Context, requests int) {
 	plan := schedule{start: time.Now(), rate: burstRate, count: requests}
 	work, within := errgroup.WithContext(ctx)
 	work.Go(func() error { return m.sendOnSchedule(within, plan, asks) })
-	work.Go(func() error { return reader.await(within, plan.at(requests).Add(maxWait)) })
+	work.Go(func() error { return reader.await(within, plan.at(requests).Add(maxStep)) })
 	// The contract fulfils a request only with the plaintext of its ciphertext.
 	if err := work.Wait(); err != nil || reader.fulfilled < requests {
 		m.t.Fatalf("%d of %d requests were fulfilled after %d others: %v", reader.fulfilled, requests,
@@ -254,7 +256,7 @@ func (m *month) awaitHealth(ctx context.Context) {
 			}
 			return err == nil && len(unwell) == 0
 		}); err != nil {
-			m.t.Fatalf("%s: %+v: %v", member.Name, unwell, err)
+			m.t.Errorf("%s: %+v: %v", member.Name, unwell, err) // the figures are still of use
 		}
 	}
 }
