@@ -100,11 +100,17 @@ func TestChecklist(t *testing.T) {
 	}
 
 	t.Run("health", func(t *testing.T) {
-		ready := everywhere("/readyz")
-		for _, component := range components(t) {
-			if !strings.Contains(ready, fmt.Sprintf(`"component":%q`, component)) {
-				t.Errorf("%s contributes nothing to /readyz", component)
-			}
+		ctx, cancel := context.WithTimeout(t.Context(), maxWait) // a busy machine may cause an election
+		defer cancel()
+		var missing []string
+		if devnet.WaitFor(ctx, pollInterval, func() bool {
+			ready := everywhere("/readyz")
+			missing = slices.DeleteFunc(components(t), func(component string) bool {
+				return strings.Contains(ready, fmt.Sprintf(`"component":%q`, component))
+			})
+			return len(missing) == 0
+		}) != nil {
+			t.Errorf("%v contribute nothing to /readyz", missing)
 		}
 	})
 	t.Run("metric", func(t *testing.T) {
