@@ -13,7 +13,7 @@
 //	mailbox.go     the actor that does this work and never blocks
 //	kind.go        what differs between the kinds of requests, which have a file each:
 //	               decryption.go, attestation.go, read.go, sum.go, time_key.go
-//	task.go        a request in progress, cached releases
+//	task.go        a request in progress; release_cache.go keeps its answer for a repetition
 //	pools.go       workers for each node
 //	chain_view.go  what the party has read of a chain, and which requests wait for a read
 //	heads.go       the final and the newest block, and what governance forbids there
