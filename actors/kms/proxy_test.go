@@ -49,7 +49,7 @@ func TestProxyBatchesRequests(t *testing.T) {
 		answers = append(answers, f.wait(0)...)
 		wantCalls("full batches", 1, 10, 64, 64)
 		f.wantShares(append(answers, f.wait(10*ms)...), 0, 139)
-		if !slices.Equal(f.together, []int{1, 10, 64, 64}) {
+		if slices.Sort(f.together); !slices.Equal(f.together, []int{1, 10, 64, 64}) { // three end at once
 			t.Errorf("the answers left in messages of %v, want one for each call", f.together)
 		}
 	})
