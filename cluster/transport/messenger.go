@@ -19,7 +19,7 @@ import (
 const (
 	// maxQueued messages wait for a peer: a few seconds of a busy node's traffic. More are dropped.
 	maxQueued = 1024
-	// maxBatch is the size in bytes from which on nothing further is added to a message or a write.
+	// maxBatch is the size in bytes from which on no further message is added to a write.
 	maxBatch = 64 << 10
 	// readBuffer is the size in bytes of a TLS record, so that its envelopes are delivered together.
 	readBuffer = 16 << 10
@@ -60,16 +60,19 @@ func (m *messenger) OnMessage(handler func(from string, envelope []byte)) {
 // Send implements cluster.Messenger.
 func (m *messenger) Send(node string, envelopes ...[]byte) {
 	var message []byte
-	for i, envelope := range envelopes {
+	for _, envelope := range envelopes {
 		if len(envelope) > messages.MaxEnvelope {
 			m.lost.Add(1)
-		} else {
-			message = appendEnvelope(message, envelope)
+			continue
 		}
-		if len(message) >= maxBatch || message != nil && i == len(envelopes)-1 {
-			m.enqueue(node, message)
+		if message != nil && len(message)+len(envelope) > messages.MaxEnvelope {
+			m.enqueue(node, message) // so maxQueued also bounds the bytes that wait
 			message = nil
 		}
+		message = appendEnvelope(message, envelope)
+	}
+	if message != nil {
+		m.enqueue(node, message)
 	}
 }
 
