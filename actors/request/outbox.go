@@ -37,11 +37,17 @@ func (o *outbox) await(r *request) {
 
 // send sends the questions of a request. One that will not ask passes none.
 func (o *outbox) send(r *request, questions []actors.Message) {
+	if !o.hold(r, questions) && len(questions) > 0 {
+		o.router.SendAll(questions) // without the lock, which all requests of the node share
+	}
+}
+
+// hold takes the questions of a request if it is awaited, and reports whether it was.
+func (o *outbox) hold(r *request, questions []actors.Message) bool {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if !o.awaited[r] {
-		o.router.SendAll(questions)
-		return
+		return false
 	}
 	delete(o.awaited, r)
 	o.held = append(o.held, questions...)
@@ -55,6 +61,7 @@ func (o *outbox) send(r *request, questions []actors.Message) {
 			o.flush()
 		})
 	}
+	return true
 }
 
 // flush sends what is held, and awaits no request any longer. The caller holds mu.

@@ -133,12 +133,11 @@ func (h *Host) Send(kind, id string, message any, sender *actor.PID) {
 
 // SendAll implements actors.Router. It drops what Send drops.
 func (h *Host) SendAll(all []actors.Message) {
-	var local []actors.Message
 	remote := map[string][]actors.Message{}
 	for _, m := range all {
 		switch node := h.nodeOf(m); node {
 		case h.config.Self:
-			local = append(local, m)
+			h.sendLocal(m)
 		case "":
 			h.counts.dropped.Add(1)
 		default:
@@ -148,13 +147,14 @@ func (h *Host) SendAll(all []actors.Message) {
 	for node, all := range remote {
 		h.sendRemote(node, all...)
 	}
-	for _, m := range local {
-		d := delivery{to: actorID{kind: m.Kind, id: m.ID}, message: m.Body, sender: m.Sender}
-		if m.ReplyTo != nil {
-			send(h.root, m.ReplyTo, d)
-		} else {
-			h.toSupervisor(d)
-		}
+}
+
+func (h *Host) sendLocal(m actors.Message) {
+	d := delivery{to: actorID{kind: m.Kind, id: m.ID}, message: m.Body, sender: m.Sender}
+	if m.ReplyTo != nil {
+		send(h.root, m.ReplyTo, d)
+	} else {
+		h.toSupervisor(d)
 	}
 }
 
