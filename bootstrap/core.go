@@ -386,9 +386,13 @@ func (f evidenceFolder) Keep(e evidence.Evidence) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	party := fmt.Sprintf("party-%d-", e.Party)
-	ofOthers := func(file os.DirEntry) bool { return !strings.HasPrefix(file.Name(), party) }
-	if len(slices.DeleteFunc(files, ofOthers)) >= maxEvidence {
+	party, kept := fmt.Sprintf("party-%d-", e.Party), 0
+	for _, file := range files {
+		if strings.HasPrefix(file.Name(), party) {
+			kept++
+		}
+	}
+	if kept >= maxEvidence {
 		return string(f), nil
 	}
 	digest := e.Digest()
