@@ -189,7 +189,7 @@ compare: ## this tree against the revision BASE, medians of PAIRS (5) runs of DU
 soak: ## ten minutes of RATE (80) requests a second: latency, CPU, memory, disk and open files of each minute
 	go run $(wildcard .tools/compare/*.go) -soak $(or $(RATE),80) -pairs 10 -duration 60s
 
-month: ## DAYS (30) of RATE (10) requests a minute within an hour: how disk, memory, start and CPU grow
+month: ## DAYS (30) of RATE (10) requests a minute, on an idle machine: how disk, memory, start and CPU grow
 	go build -tags month -o .build/month/ ./bootstrap/gateway
 	go test -tags verify -count 1 -timeout 2h -v ./bootstrap/demo -run TestMonth \
 		-month.days $(or $(DAYS),30) -month.rate $(or $(RATE),10)
