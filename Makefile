@@ -88,8 +88,9 @@ test: $(MODULES) with-chromium ## the other Go tests; those of points also witho
 	.ci/go test $(TEST) -parallel 8 $$(go list ./... | grep -vxFf <(printf '%s\n' $(RACED) kmsgateway/bootstrap/demo))
 	CGO_ENABLED=0 .ci/go test ./crypto/bls
 
+# All networks share the CPU time of one process. Eight at once missed their deadlines beside the other targets.
 networks: $(MODULES) with-chromium ## Go tests of whole networks, which mostly wait for blocks
-	.ci/go test $(TEST) -parallel 8 ./bootstrap/demo
+	.ci/go test $(TEST) -parallel 4 ./bootstrap/demo
 
 contracts: drift ## Solidity: format, tests, gas against the committed snapshots
 	cd $(CONTRACTS) && export PATH=$$PWD/node_modules/.bin:$$PATH && forge fmt --check && \
