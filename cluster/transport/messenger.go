@@ -232,7 +232,7 @@ func (s *messageSender) send(message []byte) {
 	runtime.Gosched() // actors that are about to send do so first: a tenth less CPU
 	count := int64(1)
 	s.batch = append(s.batch[:0], message...)
-	for ; len(s.queue) > 0 && len(s.batch) < maxBatch; count++ {
+	for ; len(s.queue) > 0 && len(s.batch) < maxBatch && count < maxQueued; count++ {
 		s.batch = append(s.batch, <-s.queue...)
 	}
 	if !s.connect() || !s.write(s.batch) {
