@@ -6,14 +6,13 @@ import (
 	"time"
 
 	"kmsgateway/messages"
-	"kmsgateway/messages/tick"
 )
 
 // HeadWatcherConfig configures a HeadWatcher. All fields but Poll are required.
 type HeadWatcherConfig struct {
 	Tip          func(context.Context) (Tip, error) // as Source.Tip
 	Disconnected func() bool                        // all breakers to the chain are open; no blocking
-	Poll         time.Duration                      // time between polls; 1 s if 0
+	Poll         time.Duration                      // pause between polls; 1 s if 0
 }
 
 // HeadWatcher polls the chain's latest block on every node. The cluster compares these heights to
@@ -64,8 +63,7 @@ func (w *HeadWatcher) run(ctx context.Context) {
 		select {
 		case <-next.C:
 			w.poll(ctx)
-			// A little after the listener, whose read it then shares. At the same time, both would read.
-			next.Reset(tick.Until(w.config.Poll) + w.config.Poll/4)
+			next.Reset(w.config.Poll)
 		case <-ctx.Done():
 			return
 		}

@@ -33,7 +33,6 @@ func TestHeadWatcherFollowsTheChain(t *testing.T) {
 		}
 		sees("at once", 1, false)
 		c.Mine(5)
-		<-time.After(time.Second / 2) // what follows happens between two polls
 		sees("before the next poll", 1, false)
 		<-time.After(time.Second)
 		sees("at the next poll", 6, false)

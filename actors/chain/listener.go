@@ -10,7 +10,6 @@ import (
 	"github.com/asynkron/protoactor-go/actor"
 
 	"kmsgateway/messages"
-	"kmsgateway/messages/tick"
 )
 
 // Wake tells the listener that the chain may have new blocks. It is a hint: the listener polls as
@@ -23,7 +22,7 @@ type ListenerConfig struct {
 	Ledger   cursor
 	Finality Finality
 	Start    messages.Height // first block to read: the one that deployed the gateway contract
-	Poll     time.Duration   // time between scans; 1 s if 0
+	Poll     time.Duration   // pause between scans; 1 s if 0
 	Publish  messages.Publish
 	Clock    messages.Clock
 }
@@ -82,8 +81,8 @@ type listenerActor struct {
 // scanDone is the result of a scan.
 type scanDone struct{ err error }
 
-// pollDue is the message of the poll timer.
-type pollDue struct{}
+// tick is the message of the poll timer.
+type tick struct{}
 
 // Receive handles one message.
 func (a *listenerActor) Receive(ctx actor.Context) {
@@ -92,7 +91,7 @@ func (a *listenerActor) Receive(ctx actor.Context) {
 		a.workers = newWorkers(ctx)
 		a.scan = scan{ListenerConfig: a.listener.config, width: initialWidth}
 		a.startScan()
-	case Wake, pollDue:
+	case Wake, tick:
 		a.startScan()
 	case scanDone:
 		a.onScanDone(msg.err)
@@ -123,7 +122,7 @@ func (a *listenerActor) onScanDone(err error) {
 		a.startScan()
 	default:
 		a.listener.grade(grade, detail)
-		a.workers.later(tick.Until(a.listener.config.Poll), pollDue{})
+		a.workers.later(a.listener.config.Poll, tick{})
 	}
 }
 

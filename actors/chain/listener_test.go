@@ -366,6 +366,25 @@ func TestListenerPolls(t *testing.T) {
 	})
 }
 
+// Chains make their blocks at round times. If polls came at round times too, each block could just
+// miss one.
+func TestPollsAreNotTiedToTheClock(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := chaintest.NewChain()
+		setup := setupFor(c)
+		setup.Poll = 2 * time.Second
+		<-time.After(setup.Poll / 2)
+		harness := chaintest.NewHarness(t, setup)
+		<-time.After(setup.Poll/2 + time.Millisecond)
+		request(t, c, 1, 1)
+		c.Mine(1)
+		<-time.After(setup.Poll / 2)
+		if got := harness.Admitted(); len(got) != 1 {
+			t.Errorf("admitted %d, one pause after the listener's start", len(got))
+		}
+	})
+}
+
 func TestListenerConfigIsValidated(t *testing.T) {
 	c := chaintest.NewChain()
 	facts := chaintest.NewFacts()
