@@ -24,6 +24,7 @@ type Account struct {
 type account struct {
 	renewals uint32
 	key      *secp256k1.PrivateKey
+	address  messages.Address // computed once: that multiplication is not in constant time
 }
 
 // Account returns the address and the Sign of the party's account. The first call makes its key,
@@ -47,7 +48,7 @@ func (v *Vault) Accounts() (all []Account) {
 	v.mutex.RLock()
 	defer v.mutex.RUnlock()
 	for _, held := range v.accounts {
-		all = append(all, Account{Address: permit.AddressOf(held.key.PubKey()), renewals: held.renewals,
+		all = append(all, Account{Address: held.address, renewals: held.renewals,
 			Sign: func(digest [32]byte) ([64]byte, error) { return v.signDigest(held.renewals, digest) }})
 	}
 	return all
@@ -123,7 +124,8 @@ func (v *Vault) rememberAccount(r *record) {
 	if slices.ContainsFunc(v.accounts, func(a account) bool { return a.renewals == renewals }) {
 		return
 	}
-	v.accounts = append(v.accounts, account{renewals, secp256k1.PrivKeyFromBytes(r.material[:])})
+	key := secp256k1.PrivKeyFromBytes(r.material[:])
+	v.accounts = append(v.accounts, account{renewals, key, permit.AddressOf(key.PubKey())})
 	slices.SortFunc(v.accounts, func(a, b account) int { return cmp.Compare(b.renewals, a.renewals) })
 	v.noteChange()
 }
