@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"kmsgateway/messages"
 )
 
 const (
@@ -27,6 +29,7 @@ type freeSpace struct {
 // diskUse foresees when the disk of the data folder is full. It measures when it is asked.
 type diskUse struct {
 	folder string
+	clock  messages.Clock
 
 	mutex        sync.Mutex
 	older, newer freeSpace
@@ -39,7 +42,7 @@ func (d *diskUse) fullIn() (time.Duration, bool) {
 	if err := unix.Statfs(d.folder, &disk); err != nil {
 		return 0, false
 	}
-	return d.measure(freeSpace{time.Now(), disk.Bavail * uint64(disk.Bsize)})
+	return d.measure(freeSpace{d.clock(), disk.Bavail * uint64(disk.Bsize)})
 }
 
 func (d *diskUse) measure(now freeSpace) (time.Duration, bool) {

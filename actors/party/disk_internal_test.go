@@ -27,3 +27,13 @@ func TestDiskUse(t *testing.T) {
 		}
 	}
 }
+
+func TestDiskUseGoesByThePartysClock(t *testing.T) {
+	start := time.Now()
+	full := freeSpace{start, 1 << 62}
+	d := &diskUse{folder: t.TempDir(), older: full, newer: full,
+		clock: func() time.Time { return start.Add(minDiskWindow) }}
+	if _, filling := d.fullIn(); !filling {
+		t.Error("no forecast after an hour by that clock")
+	}
+}
