@@ -136,11 +136,9 @@ func TestForeignTransactionInThePoolIsOutbid(t *testing.T) {
 	harness := d.submitter(client)
 	harness.AwaitAdmitted(t, d.tip(client))
 	harness.Settle(d.settlement(requested))
+	harness.Facts.AwaitFact(t, messages.FactFeeRaised, 1) // before blocks lower the base fee
 	d.settleAll(client, harness, 1)
 	checkNoAlarm(t, harness)
-	if raised := harness.Facts.Of(messages.FactFeeRaised); len(raised) == 0 {
-		t.Error("the foreign transaction was not outbid")
-	}
 }
 
 func TestFailedCallbackIsCalledAgain(t *testing.T) { onEveryChain(t, failedCallbackIsCalledAgain) }
