@@ -63,6 +63,9 @@ func withDefects() (overlay, error) {
 		return nil, err
 	}
 	files := overlay{}
+	if err := files.addShortcuts(module); err != nil {
+		return nil, err
+	}
 	for _, d := range defects {
 		for _, e := range d.edits {
 			e.new = strings.ReplaceAll(e.new, "PLANTED", fmt.Sprintf("(planted == %q)", d.name))

@@ -21,7 +21,7 @@ func main() {
 	attacks := flag.String("attacks", "", "folder with the Go files of your own attacks")
 	flag.Parse()
 	files := overlay{}
-	err := files.addAttacks(".", *attacks)
+	err := errors.Join(files.addShortcuts("."), files.addAttacks(".", *attacks))
 	if err == nil {
 		err = build(files, flag.Args()...)
 	}
