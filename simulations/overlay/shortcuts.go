@@ -29,7 +29,8 @@ func (o overlay) addShortcuts(module string) error {
 		"verify.go":            {"pairingsEqual"},
 	} {
 		for _, name := range functions {
-			edits = append(edits, edit{"crypto/bls/" + file, "func " + name + "(", "func real_" + name + "("})
+			edits = append(edits,
+				edit{"crypto/bls/" + file, "func " + name + "(", "func real_" + name + "("})
 		}
 	}
 	o[filepath.Join(module, "crypto", "bls", "simulated.go")] = blsFile
