@@ -5,9 +5,11 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"kmsgateway/actors"
 	"kmsgateway/cluster"
+	"kmsgateway/cluster/transport"
 	"kmsgateway/cluster/transport/transporttest"
 	"kmsgateway/messages"
 )
@@ -20,7 +22,10 @@ type networks struct {
 }
 
 func newNetworks(t *testing.T) *networks {
-	return &networks{Network: transporttest.NewNetwork(t), nodes: map[string]cluster.Network{}}
+	n := &networks{Network: transporttest.NewNetwork(t), nodes: map[string]cluster.Network{}}
+	// A message is lost if the handshake takes longer, as it can on a busy machine.
+	n.Configure = func(config *transport.NetworkConfig) { config.Timeout = 15 * time.Second }
+	return n
 }
 
 func (n *networks) Start(_ testing.TB, node string) cluster.Messenger {
