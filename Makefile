@@ -54,7 +54,7 @@ latencies: sim-bin ## simulations/LATENCIES.md: each built-in scenario with keys
 
 # ---- CI ---------------------------------------------------------------------------------------
 
-check: need-gcc node rules ## what CI runs
+check: need-gcc node format ## what CI runs
 	$(MAKE) --jobs=2 $(MODULES) $(GOLANGCI)
 	$(MAKE) --jobs=3 --output-sync=recurse $(addprefix start-,test race networks documents contracts replay lint)
 
@@ -62,13 +62,15 @@ check: need-gcc node rules ## what CI runs
 start-%:
 	@$(MAKE) $*
 
-LONGER := keys kills partitions members upgrade faults drills pages ceremonies handovers nocgo benchmarks \
+LONGER := longest keys kills partitions members upgrade faults drills pages ceremonies handovers nocgo benchmarks \
 	race-nodes race-networks race-simulations repeats defects testbed services starters installs chains fuzz
 verify: ## check and all longer tests, or the targets that VERIFY names; at the end, what failed
 	.ci/verify $(or $(VERIFY),check $(LONGER))
 
-rules: ## gofmt, import rules, vocabulary, form of the documents
+format: ## gofmt
 	@! gofmt -l $$(git ls-files --cached --others --exclude-standard '*.go') | grep .
+
+rules: format ## the quick part of test: import rules, vocabulary, form of the documents
 	.ci/go test ./bootstrap/{exports,imports,imports_breach,terminology,readme,runbook,chains}_test.go
 
 lint: $(GOLANGCI) ## golangci-lint, by the short list of .golangci.yml; the tools below .tools compile
@@ -78,8 +80,10 @@ lint: $(GOLANGCI) ## golangci-lint, by the short list of .golangci.yml; the tool
 # What takes several times as long under the race detector is left to race-nodes. The remoting of the version before
 # has data races of its own.
 RACED = $$(go list ./actors/... ./cluster/... | \
-	grep -vE '/(aggregator|audit|ceremony|chain|ethereum|pki|remoting|userdecrypt|vault)(/|$$)')
-TEST  = -tags npm -count 1 -p 2 -ldflags='-s -linkmode=internal'
+	grep -vE '/(aggregator|audit|ceremony|chain|ethereum|pki|remoting|userdecrypt|vault)(/|$$)|/(party|request)$$')
+# These take the most CPU, and a cheaper test of their subject stays in the gate.
+LONGEST := StarterKeepsMessagesPrivate|OtherFaults|RandomFaults|ThousandBallotsAreOneSum|BlameFindsAllInvalidShares
+TEST  = -tags npm -count 1 -p 2 -ldflags='-s -linkmode=internal' -skip '^Test($(LONGEST))$$'
 race: $(MODULES) with-redis-server ## Go tests of most actors and of the cluster, under the race detector
 	.ci/go race $(TEST) $(RACED)
 
@@ -108,6 +112,9 @@ replay: ## a seed of the simulator repeats exactly, and a failure shrinks
 # ---- longer tests, of at most ten minutes each; their files have the build tag verify ---------
 
 VERIFYING := .ci/go test -tags npm,verify -count 1 -timeout 10m -v
+longest: $(MODULES) with-chromium ## the tests that the gate leaves out by name
+	$(VERIFYING) -run '^Test($(LONGEST))$$' $$(git grep -lE '^func Test($(LONGEST))\(' | sed 's|^|./|; s|/[^/]*$$||' | sort -u)
+
 keys kills partitions members upgrade faults: ## networks of processes: bootstrap/demo/TARGET_*_test.go
 	$(VERIFYING) ./bootstrap/demo \
 		-run "^($$(grep -ohP '^func \KTest\w+' bootstrap/demo/$@_*_test.go | paste -sd '|'))$$"
