@@ -89,10 +89,11 @@ func TestHundredSeedsRepeat(t *testing.T) {
 	for seed := range 100 {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
-			scenario, out := files[seed%len(files)], t.TempDir()
-			first, second := simulate(t, program, "GOGC=400", scenario, seed, out), simulate(t, program, "GOMEMLIMIT=80MiB", scenario, seed, out)
+			scenario, a, b := files[seed%len(files)], t.TempDir(), t.TempDir()
+			first, second := simulate(t, program, "GOGC=400", scenario, seed, a), simulate(t, program, "GOMEMLIMIT=80MiB", scenario, seed, b)
 			if first.TraceHash == "" || first.TraceHash != second.TraceHash {
-				t.Errorf("%s, seed %d: %+v, then %+v", scenario, seed, first, second)
+				differences, _ := exec.Command("diff", filepath.Join(a, "history.jsonl"), filepath.Join(b, "history.jsonl")).Output()
+				t.Errorf("%s, seed %d: %+v, then %+v:\n%.3000s", scenario, seed, first, second, differences)
 			}
 		})
 	}
