@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
-	"math"
 	"os"
 	"path/filepath"
 	"slices"
@@ -24,7 +23,7 @@ const megabyte = 1 << 20
 // Growth in the second half of the days that is a fault. Caches are full by then.
 const (
 	fileGrowth   = megabyte      // of a file that no page lists
-	memoryGrowth = 32 * megabyte // of leastMemory
+	memoryGrowth = 32 * megabyte // the heap varies by as much between two collections
 )
 
 // monthDay is what was measured at the end of a day.
@@ -125,15 +124,12 @@ func judgeGrowth(t *testing.T, days []monthDay) {
 	half, last := days[len(days)/2-1], days[len(days)-1]
 	fmt.Printf("\nROLE   FILE                 MB  BYTES A REQUEST SINCE DAY %d\n", half.day)
 	for _, role := range []struct {
-		name string
-		of   func(monthDay) roleUsage
-	}{
-		{"node", func(d monthDay) roleUsage { return d.node }},
-		{"party", func(d monthDay) roleUsage { return d.party }},
-	} {
-		for _, name := range slices.Sorted(maps.Keys(role.of(last).files)) {
-			size := role.of(last).files[name]
-			grown := size - role.of(half).files[name]
+		name       string
+		half, last roleUsage
+	}{{"node", half.node, last.node}, {"party", half.party, last.party}} {
+		for _, name := range slices.Sorted(maps.Keys(role.last.files)) {
+			size := role.last.files[name]
+			grown := size - role.half.files[name]
 			if grown > 0 || size >= megabyte {
 				fmt.Printf("%-5s  %-14s  %7.1f  %15d\n", role.name, name, float64(size)/megabyte,
 					grown/int64(last.requests-half.requests))
@@ -142,20 +138,9 @@ func judgeGrowth(t *testing.T, days []monthDay) {
 				t.Errorf("%s of a %s grows, and OPERATING.md does not say so", name, role.name)
 			}
 		}
-		grown := leastMemory(days, role.of) - leastMemory(days[:half.day], role.of)
-		if grown > memoryGrowth {
+		if grown := role.last.memory - role.half.memory; grown > memoryGrowth {
 			t.Errorf("the memory of a %s has grown by %d MB since day %d", role.name, grown/megabyte,
 				half.day)
 		}
 	}
-}
-
-// leastMemory returns the least memory of a role in the last third of the days. That of a single day
-// varies by 40 MB, with the time since the last garbage collection.
-func leastMemory(days []monthDay, of func(monthDay) roleUsage) int64 {
-	least := int64(math.MaxInt64)
-	for _, day := range days[len(days)*2/3:] {
-		least = min(least, of(day).memory)
-	}
-	return least
 }
