@@ -223,6 +223,7 @@ func (r *run) build(parts []*run, keep func(places) error) error {
 func merge(parts []*run, use func(places) error) (err error) {
 	unread := make([]places, len(parts)) // rest of each run's current block
 	next := make([]int, len(parts))      // number of its next block
+	buffers := make([]blockBuffer, len(parts))
 	size := 0
 	for _, part := range parts {
 		size += part.size
@@ -232,7 +233,7 @@ func merge(parts []*run, use func(places) error) (err error) {
 		least := -1
 		for i, part := range parts {
 			if len(unread[i]) == 0 && next[i]*blockSize < part.size {
-				if unread[i], err = part.block(next[i]); err != nil {
+				if unread[i], err = part.block(next[i], &buffers[i]); err != nil {
 					return err
 				}
 				next[i]++
@@ -258,13 +259,16 @@ func merge(parts []*run, use func(places) error) (err error) {
 	}
 }
 
-// block returns a block of labels.
-func (r *run) block(number int) (places, error) {
+// blockBuffer has room for a block. On the stack, it saves 10 KB of garbage for each search.
+type blockBuffer [blockSize * placeSize]byte
+
+// block returns a block of labels. That of a file is read into the buffer.
+func (r *run) block(number int, buffer *blockBuffer) (places, error) {
 	from, to := number*blockSize, min((number+1)*blockSize, r.size)
 	if r.file == nil {
 		return r.memory.part(from, to), nil
 	}
-	block := make(places, (to-from)*placeSize)
+	block := buffer[:(to-from)*placeSize]
 	_, err := r.file.ReadAt(block, int64(from*placeSize))
 	return block, err
 }
@@ -274,7 +278,7 @@ func (r *run) block(number int) (places, error) {
 func (r *run) hash(from, to int) (messages.Hash, error) {
 	size := to - from
 	if size < blockSize {
-		block, err := r.block(from / blockSize)
+		block, err := r.block(from/blockSize, new(blockBuffer))
 		if err != nil {
 			return messages.Hash{}, err
 		}
@@ -295,7 +299,7 @@ func (r *run) hash(from, to int) (messages.Hash, error) {
 // prove returns the inclusion proof of label i within a range, which begins with a block.
 func (r *run) prove(i, from, to int) ([][]byte, error) {
 	if to-from <= blockSize {
-		block, err := r.block(from / blockSize)
+		block, err := r.block(from/blockSize, new(blockBuffer))
 		if err != nil {
 			return nil, err
 		}
@@ -327,7 +331,7 @@ func (r *run) search(label Label) (at int, leaf uint64, found bool, err error) {
 	if after == 0 {
 		return 0, 0, false, nil
 	}
-	block, err := r.block(after - 1)
+	block, err := r.block(after-1, new(blockBuffer))
 	if err != nil {
 		return 0, 0, false, err
 	}
@@ -341,7 +345,7 @@ func (r *run) search(label Label) (at int, leaf uint64, found bool, err error) {
 
 // label returns a label by its position.
 func (r *run) label(i int) (Label, error) {
-	block, err := r.block(i / blockSize)
+	block, err := r.block(i/blockSize, new(blockBuffer))
 	if err != nil {
 		return Label{}, err
 	}
