@@ -17,8 +17,19 @@ func (o overlay) addShortcuts(module string) error {
 	if err != nil {
 		return err
 	}
-	// The totals of simulated votes are small.
-	edits := []edit{{"crypto/tally/search.go", "TableSize  = 1 << 20", "TableSize = 1 << 15"}}
+	edits := []edit{
+		// The totals of simulated votes are small.
+		{"crypto/tally/search.go", "TableSize  = 1 << 20", "TableSize = 1 << 15"},
+		// All hosts read the same key log. No two of them run at once.
+		{"crypto/dkg/log.go", "func recoverSigner(", `var signers = map[[2]any]Address{}
+			func recoverSigner(digest [32]byte, signature [64]byte) (Address, bool) {
+				signer, valid := signers[[2]any{digest, signature}]
+				if !valid { signer, valid = real_recoverSigner(digest, signature) }
+				if valid { signers[[2]any{digest, signature}] = signer }
+				return signer, valid
+			}
+			func real_recoverSigner(`},
+	}
 	for file, functions := range map[string][]string{
 		"base.go":              {"mulBaseG2"},
 		"decode.go":            {"decodeG1", "decodeG2"},
