@@ -80,8 +80,8 @@ func simulate(t *testing.T, program, variable, scenario string, seed int, out st
 	return r
 }
 
-// TestHundredSeedsRepeat spreads them over all scenarios. Only the second run collects garbage, and
-// so has other addresses.
+// TestHundredSeedsRepeat spreads them over all scenarios. The second run collects garbage all the
+// time, and so has other addresses.
 func TestHundredSeedsRepeat(t *testing.T) {
 	t.Parallel()
 	program := filepath.Join(built, "gateway-sim")
@@ -90,7 +90,7 @@ func TestHundredSeedsRepeat(t *testing.T) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			scenario, a, b := files[seed%len(files)], t.TempDir(), t.TempDir()
-			first, second := simulate(t, program, "GOGC=400", scenario, seed, a), simulate(t, program, "GOMEMLIMIT=80MiB", scenario, seed, b)
+			first, second := simulate(t, program, "GOGC=400", scenario, seed, a), simulate(t, program, "GOMEMLIMIT=1MiB", scenario, seed, b)
 			if first.TraceHash == "" || first.TraceHash != second.TraceHash {
 				differences, _ := exec.Command("diff", filepath.Join(a, "history.jsonl"), filepath.Join(b, "history.jsonl")).Output()
 				t.Errorf("%s, seed %d: %+v, then %+v:\n%.3000s", scenario, seed, first, second, differences)

@@ -22,11 +22,12 @@ func runtimeEdits() []edit {
 		after("runtime/coro.go", "setGNoWB(&mp.curg, gnext)", "; replaySwitch(gnext)"),
 
 		{"runtime/select.go", "cheaprandn(", "replayChoose("},
-		// A timer draws when it is first set. Go draws when it is queued, which a select does in the
-		// order of its channels' addresses.
-		{"runtime/time.go", "t.rand = cheaprand()", ""},
-		after("runtime/time.go", `t.trace("modify")`,
-			"; if t.isFake && t.rand == 0 { t.rand = replayOrder() | 1 }"),
+		// A select queues its timers in the order of its channels, which Go takes from their addresses.
+		after("runtime/chan.go", "\tlock mutex\n", "number uintptr\n"),
+		after("runtime/chan.go", "c.dataqsiz = uint(size)", "; c.number = replay.channels.Add(1)"),
+		after("runtime/select.go", "func (c *hchan) sortkey() uintptr {",
+			"return c.number }\nfunc _(c *hchan) uintptr {"),
+		{"runtime/time.go", "t.rand = cheaprand()", "t.rand = replayOrder()"},
 		{"runtime/time.go", "tw.timer.rand < other.timer.rand", "tw.replayRank() < other.replayRank()"},
 		// A mutex changes its order when a goroutine has waited for a millisecond.
 		after("runtime/sema.go", "func internal_sync_nanotime() int64 {",
@@ -34,6 +35,13 @@ func runtimeEdits() []edit {
 		// Libraries start a goroutine for each CPU.
 		after("runtime/debug.go", "func NumCPU() int {", "if replay.on { return 1 }"),
 
+		// A collection must not show. It would empty pools, by whose content ristretto wakes a
+		// goroutine, and start finalizers, which take mutexes from outside of the bubble.
+		{"runtime/mgc.go", "if poolcleanup != nil {", "if poolcleanup != nil && !replay.on {"},
+		after("runtime/mfinal.go", "func SetFinalizer(obj any, finalizer any) {",
+			"if replay.on && finalizer != nil { return }"),
+		after("runtime/mcleanup.go", "cleanup func(S), arg S) Cleanup {",
+			"if replay.on { return Cleanup{} }"),
 		// The keys of hash functions are the same in each process.
 		{"runtime/rand.go", "globalRand.state.Init(*seed)", "globalRand.state.Init([32]byte{})"},
 		after("runtime/rand.go", "func rand() uint64 {",

@@ -36,6 +36,7 @@ func race() {
 	var all sync.WaitGroup
 	ready := make(chan int)
 	close(ready)
+	pool := sync.Pool{New: func() any { return new(int) }}
 	for id := range 300 { // more than the queue of a P holds
 		all.Go(func() {
 			numbers := map[string]int{}
@@ -59,6 +60,13 @@ func race() {
 				mu.Unlock()
 			}
 		})
+	}
+	for range 4 {
+		uses := pool.Get().(*int)
+		*uses++
+		fmt.Fprint(trace, *uses)
+		pool.Put(uses)
+		time.Sleep(5 * time.Second)
 	}
 	all.Wait()
 	fmt.Printf("%x\n", trace.Sum(nil))
