@@ -117,6 +117,9 @@ func (c *Chain) block(at rpc.BlockNumberOrHash) *types.Block {
 	if header == nil {
 		return nil
 	}
+	if block, known := c.newBlocks.Peek(header.Hash()); known {
+		return block
+	}
 	return c.blocks.GetBlock(header.Hash(), header.Number.Uint64())
 }
 

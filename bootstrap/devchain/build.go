@@ -128,6 +128,7 @@ func (c *Chain) add(d *draft) error {
 	if err := c.blocks.TrieDB().Commit(root, false); err != nil {
 		return err
 	}
+	c.newBlocks.Add(hash, d.block)
 	rawdb.WriteBlock(c.database, d.block)
 	rawdb.WriteReceipts(c.database, hash, number, d.receipts)
 	_, err = c.blocks.SetCanonical(d.block)

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/ethereum/go-ethereum/common"
+	"github.com/ethereum/go-ethereum/common/lru"
 	"github.com/ethereum/go-ethereum/consensus/beacon"
 	"github.com/ethereum/go-ethereum/core"
 	"github.com/ethereum/go-ethereum/core/rawdb"
@@ -40,13 +41,14 @@ const gasLimit = 300_000_000
 
 // Chain is an EVM chain in memory. It makes a block only when a method asks for it.
 type Chain struct {
-	database ethdb.Database // in memory
-	blocks   *core.BlockChain
-	pool     *txpool.TxPool
-	tip      atomic.Pointer[tip]
-	rpc      *rpc.Server
-	client   *rpc.Client   // in process
-	closed   chan struct{} // closed by Close
+	database  ethdb.Database // in memory
+	blocks    *core.BlockChain
+	pool      *txpool.TxPool
+	newBlocks *lru.Cache[common.Hash, *types.Block] // as built: their transactions know their senders
+	tip       atomic.Pointer[tip]
+	rpc       *rpc.Server
+	client    *rpc.Client   // in process
+	closed    chan struct{} // closed by Close
 
 	http   *http.Server  // nil until Listen
 	served chan struct{} // closed when http has ended
@@ -76,7 +78,8 @@ func start(genesis *core.Genesis) (*Chain, error) {
 	config := core.DefaultConfig().WithArchive(true) // clients read the state of old blocks
 	// caches of a database that is in memory anyway
 	config.TrieCleanLimit, config.SnapshotLimit, config.NoPrefetch = 0, 0, true
-	c := &Chain{database: rawdb.NewMemoryDatabase(), closed: make(chan struct{})}
+	c := &Chain{database: rawdb.NewMemoryDatabase(), closed: make(chan struct{}),
+		newBlocks: lru.NewCache[common.Hash, *types.Block](receiptBlocks)}
 	var err error
 	c.blocks, err = core.NewBlockChain(c.database, genesis, beacon.New(nil), config)
 	if err != nil {

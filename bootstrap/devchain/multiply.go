@@ -2,11 +2,10 @@ package devchain
 
 import (
 	"bytes"
-	"math/big"
+	"sync"
 
 	bls12381 "github.com/consensys/gnark-crypto/ecc/bls12-381"
 	"github.com/consensys/gnark-crypto/ecc/bls12-381/fp"
-	"github.com/consensys/gnark-crypto/ecc/bls12-381/fr"
 	"github.com/ethereum/go-ethereum/common"
 	"github.com/ethereum/go-ethereum/core/vm"
 )
@@ -31,7 +30,23 @@ func (c *Chain) evm(block vm.BlockContext, state vm.StateDB, config vm.Config) *
 	return evm
 }
 
-// fastG2Sum multiplies the generator in 0.15 ms, as the gateway's contract does for each result.
+// generatorMultiples has, for each byte of a scalar and each of its values, what it adds to the
+// product with the generator. The table of package bls is not used, since the chain checks results
+// of that package.
+var generatorMultiples = sync.OnceValue(func() *[scalarSize][256]bls12381.G2Jac {
+	table := new([scalarSize][256]bls12381.G2Jac) // the zero value is infinity
+	_, unit, _, _ := bls12381.Generators()
+	for place := scalarSize - 1; place >= 0; place-- {
+		row := &table[place]
+		for value := 1; value < len(row); value++ {
+			row[value].Set(&row[value-1]).AddAssign(&unit)
+		}
+		unit.AddAssign(&row[len(row)-1])
+	}
+	return table
+})
+
+// fastG2Sum multiplies the generator in 0.1 ms, as the gateway's contract does for each result.
 // go-ethereum prepares for many points, which takes 1.3 ms.
 type fastG2Sum struct{ vm.PrecompiledContract }
 
@@ -40,10 +55,11 @@ func (s fastG2Sum) Run(input []byte) ([]byte, error) {
 	if len(input) != g2Size+scalarSize || !bytes.HasPrefix(input, encodeG2(&generator)) {
 		return s.PrecompiledContract.Run(input)
 	}
-	var scalar fr.Element // below the order of the generator
-	scalar.SetBytes(input[g2Size:])
-	var product bls12381.G2Affine
-	return encodeG2(product.ScalarMultiplicationBase(scalar.BigInt(new(big.Int)))), nil
+	var product bls12381.G2Jac
+	for place, value := range input[g2Size:] {
+		product.AddAssign(&generatorMultiples()[place][value])
+	}
+	return encodeG2(new(bls12381.G2Affine).FromJacobian(&product)), nil
 }
 
 func encodeG2(point *bls12381.G2Affine) []byte {
