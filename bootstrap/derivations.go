@@ -4,7 +4,6 @@ import (
 	"encoding/binary"
 	"fmt"
 	"sync/atomic"
-	"time"
 
 	"github.com/dgraph-io/ristretto/v2"
 
@@ -14,14 +13,9 @@ import (
 	"kmsgateway/messages"
 )
 
-// Limits of the cache.
-const (
-	// cacheMemory is the size of all results in bytes, as estimated below: 16,000 hashes, four times
-	// as many as a node has requests in flight.
-	cacheMemory = 4 << 20
-	// cacheTTL only bounds memory: cached results never become invalid.
-	cacheTTL = time.Hour
-)
+// cacheMemory is the size of all results in bytes, as estimated below: 16,000 hashes, four times as
+// many as a node has requests in flight. Results never become invalid.
+const cacheMemory = 4 << 20
 
 // Memory of one result in bytes.
 const (
@@ -115,7 +109,7 @@ func cached[V any](results *ristretto.Cache[string, any], usage *usage, key stri
 	usage.misses.Add(1)
 	value, err := make()
 	if err == nil {
-		results.SetWithTTL(key, value, size, cacheTTL)
+		results.Set(key, value, size)
 	}
 	return value, err
 }

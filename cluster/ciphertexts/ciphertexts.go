@@ -66,7 +66,7 @@ type Config struct {
 // Store returns ciphertexts by handle. It is safe for concurrent use.
 type Store struct {
 	config  Config
-	memory  *ristretto.Cache[string, messages.Registered]
+	memory  *ristretto.Cache[string, cached]
 	disk    *store
 	queue   chan *messages.Registered // for the disk
 	workers sync.WaitGroup
@@ -99,7 +99,7 @@ type stats struct{ Memory, Disk, Chain, Node uint64 }
 // Open opens the store. The error is STORAGE if the file cannot be used.
 func Open(config Config) (*Store, error) {
 	config = withDefaults(config)
-	memory, err := ristretto.NewCache(&ristretto.Config[string, messages.Registered]{
+	memory, err := ristretto.NewCache(&ristretto.Config[string, cached]{
 		// One for each item if all are small. Ristretto recommends 10 times as many, which costs 6 MB.
 		NumCounters: max(1, config.Memory/(messages.CiphertextHead+itemOverhead)),
 		MaxCost:     config.Memory, BufferItems: bufferItems, IgnoreInternalCost: true,
@@ -137,8 +137,8 @@ func (s *Store) Fetch(
 
 func (s *Store) fetch(ctx context.Context, key fetchKey) (messages.Registered, error) {
 	started, handle := s.config.Clock(), key.handle
-	if registered, ok := s.memory.Get(string(handle[:])); ok && registered.Handle == handle {
-		return s.serve(ctx, fromMemory, registered, started), nil
+	if c, ok := s.memory.Get(string(handle[:])); ok && c.Handle == handle && started.Unix() < c.until {
+		return s.serve(ctx, fromMemory, c.Registered, started), nil
 	}
 	if registered, ok := s.queued(handle); ok {
 		return s.serve(ctx, fromMemory, registered, started), nil

@@ -23,10 +23,18 @@ func (s *Store) keep(registered messages.Registered) {
 	}
 }
 
+// cached is a registration in memory. Ristretto's own expiry is not used: it holds memory for each
+// item until the item's time, also after its eviction (findings/ristretto-ttl-memory.sh).
+type cached struct {
+	messages.Registered
+	until int64 // Unix time in seconds
+}
+
 // remember caches a registration in memory.
 func (s *Store) remember(registered messages.Registered) {
 	cost := int64(len(registered.Ciphertext) + itemOverhead)
-	s.memory.SetWithTTL(string(registered.Handle[:]), registered, cost, s.config.TTL)
+	until := s.config.Clock().Add(s.config.TTL).Unix()
+	s.memory.Set(string(registered.Handle[:]), cached{registered, until}, cost)
 }
 
 // queued returns a registration that is not on disk yet.
