@@ -20,10 +20,14 @@ import (
 
 const megabyte = 1 << 20
 
-// Growth in the second half of the days that is a fault. Caches are full by then.
+// cachesFull is the number of requests after which memory must not grow.
+const cachesFull = 50_000
+
+// Growth in the second half of the days that is a fault.
 const (
 	fileGrowth   = megabyte      // of a file that no page lists
 	memoryGrowth = 32 * megabyte // the heap varies by as much between two collections
+	keptGrowth   = 16 * megabyte // without garbage; caches and free pages vary by as much
 )
 
 // monthDay is what was measured at the end of a day.
@@ -36,11 +40,13 @@ type monthDay struct {
 // roleUsage has the highest values among the processes of a role.
 type roleUsage struct {
 	memory int64            // resident and not of files, in bytes
+	kept   int64            // the same after garbage was collected and returned
 	files  map[string]int64 // bytes on disk, by name in the data folder
 	start  time.Duration    // until a restarted process is ready; 0 if none was restarted
 }
 
-const monthHeading = "DAY  REQUESTS  CPU MS A REQUEST   NODE MB  DISK MB  START S  PARTY MB  DISK MB  START S"
+const monthHeading = "DAY  REQUESTS  CPU MS A REQUEST   NODE MB  KEPT MB  DISK MB  START S" +
+	"  PARTY MB  KEPT MB  DISK MB  START S"
 
 func (d monthDay) String() string {
 	line := fmt.Sprintf("%3d  %8d  %16.1f", d.day, d.requests, millis(d.cpu))
@@ -52,7 +58,8 @@ func (d monthDay) String() string {
 		if role.start > 0 {
 			start = fmt.Sprintf("%.2f", role.start.Seconds())
 		}
-		line += fmt.Sprintf("  %8d  %7d  %7s", role.memory/megabyte, disk/megabyte, start)
+		line += fmt.Sprintf("  %8d  %7d  %7d  %7s", role.memory/megabyte, role.kept/megabyte,
+			disk/megabyte, start)
 	}
 	return line
 }
@@ -66,14 +73,16 @@ func (m *month) cpu() (all time.Duration) {
 }
 
 func (m *month) measure(day int, cpu time.Duration) monthDay {
-	return monthDay{day, m.sent, cpu, m.usage(devnet.RoleNode), m.usage(devnet.RoleParty)}
+	return monthDay{day, m.sent, cpu, m.usage(day, devnet.RoleNode), m.usage(day, devnet.RoleParty)}
 }
 
-func (m *month) usage(role string) roleUsage {
+func (m *month) usage(day int, role string) roleUsage {
 	usage := roleUsage{files: map[string]int64{}}
 	for _, member := range m.network.OfRole(role) {
 		process := must(m.network.Process(member.Name))(m.t)
 		usage.memory = max(usage.memory, process.Memory()-process.FileMemory())
+		m.collect(process, fmt.Sprintf("%s-day-%d.heap", member.Name, day))
+		usage.kept = max(usage.kept, process.Memory()-process.FileMemory())
 		for _, entry := range must(os.ReadDir(m.path(member.Name)))(m.t) {
 			name := strings.TrimSuffix(entry.Name(), ".old")
 			size := bytesOnDisk(m.path(filepath.Join(member.Name, name))) +
@@ -82,6 +91,21 @@ func (m *month) usage(role string) roleUsage {
 		}
 	}
 	return usage
+}
+
+// collect has a process return its garbage to the system, and write a heap profile with this name.
+func (m *month) collect(process devnet.Process, name string) {
+	ctx, cancel := context.WithTimeoutCause(m.t.Context(), maxWait, devnet.ErrTimeout)
+	defer cancel()
+	err := process.Signal(syscall.SIGUSR2)
+	if err == nil {
+		err = devnet.WaitFor(ctx, receiptInterval, func() bool {
+			return os.Rename(m.path("heap"), m.path(name)) == nil
+		})
+	}
+	if err != nil {
+		m.t.Fatalf("%s: %v", name, err)
+	}
 }
 
 // bytesOnDisk returns what a file takes, or the files below a folder.
@@ -138,9 +162,17 @@ func judgeGrowth(t *testing.T, days []monthDay) {
 				t.Errorf("%s of a %s grows, and OPERATING.md does not say so", name, role.name)
 			}
 		}
+		if half.requests < cachesFull {
+			t.Logf("the memory of a %s is not judged: its caches were not full on day %d", role.name, half.day)
+			continue
+		}
 		if grown := role.last.memory - role.half.memory; grown > memoryGrowth {
 			t.Errorf("the memory of a %s has grown by %d MB since day %d", role.name, grown/megabyte,
 				half.day)
+		}
+		if grown := role.last.kept - role.half.kept; grown > keptGrowth {
+			t.Errorf("a %s keeps %d MB more than on day %d: compare the files *.heap with go tool pprof -base",
+				role.name, grown/megabyte, half.day)
 		}
 	}
 }

@@ -18,6 +18,7 @@ import (
 	"time"
 	"unsafe"
 
+	"github.com/ethereum/go-ethereum/core/types"
 	"golang.org/x/sync/errgroup"
 
 	"kmsgateway/actors/audit"
@@ -25,6 +26,7 @@ import (
 	"kmsgateway/bootstrap/config"
 	"kmsgateway/bootstrap/devnet"
 	"kmsgateway/messages"
+	"kmsgateway/messages/contracts"
 )
 
 var (
@@ -34,8 +36,11 @@ var (
 
 const (
 	// stepsADay is how often the clock is moved in a day. A certificate is renewed after 16 of its 24
-	// hours, so in every second step. A step takes longer than the 10 s between two looks at it.
+	// hours, so in every second step.
 	stepsADay = 3
+	// minStep passes between two moves of the clock. Certificates are renewed in it, and nodes copy the
+	// public logs, which they would else find to lack releases that seem hours old.
+	minStep = 25 * time.Second
 	// restTime passes between the last result of a step and the next move of the clock. Parties
 	// publish their releases in it.
 	restTime = audit.DefaultInterval
@@ -48,6 +53,8 @@ const (
 	maxStep = 10 * time.Minute
 	// refreshDays pass between two refreshes of the key.
 	refreshDays = 7
+	// chainMemory limits the memory of this process, in bytes. The chain of a month takes half of it.
+	chainMemory = 10 << 30
 )
 
 // month is three nodes and three parties as processes, with a clock that the test moves. Chain and
@@ -57,6 +64,7 @@ type month struct {
 	t       *testing.T
 	network *devnet.Network
 	ahead   *atomic.Int64 // of the clock of all processes, in nanoseconds
+	moved   time.Time     // when that was changed, by the real clock
 	sent    int           // requests
 	written [][]value     // notes, by step
 }
@@ -66,8 +74,9 @@ func TestMonth(t *testing.T) {
 	if *monthDays < 2 || *monthRate <= 0 {
 		t.Fatal("want DAYS of 2 or more, and a RATE above 0")
 	}
-	defer debug.SetGCPercent(debug.SetGCPercent(50)) // the chain takes gigabytes
-	t.Setenv("GOGC", "")                             // nodes and parties collect as services do
+	defer debug.SetGCPercent(debug.SetGCPercent(400))
+	defer debug.SetMemoryLimit(debug.SetMemoryLimit(chainMemory))
+	t.Setenv("GOGC", "") // nodes and parties collect as services do
 	ctx := t.Context()
 	m := startMonth(ctx, t)
 	perStep := max(int(*monthRate*24*60/stepsADay), 1)
@@ -205,39 +214,61 @@ func (m *month) refresh(ctx context.Context) {
 
 // step skips some hours, and has their requests made and settled.
 func (m *month) step(ctx context.Context, requests int) {
-	rest := time.After(restTime)
-	notes, asks := m.nextNotes(ctx, requests)
+	rest := time.After(max(restTime, time.Until(m.moved.Add(minStep))))
+	asks := m.nextRequests(ctx, requests)
 	<-rest
-	now := time.Now().Add(time.Duration(m.ahead.Add(int64(24 * time.Hour / stepsADay))))
+	m.moved = time.Now()
+	now := m.moved.Add(time.Duration(m.ahead.Add(int64(24 * time.Hour / stepsADay))))
 	head := time.Unix(int64(m.chain.BlockChain().CurrentBlock().Time), 0)
 	if err := m.chain.AdvanceTime(now.Sub(head)); err != nil {
 		m.t.Fatal(err)
 	}
-	reader := must(m.newReader(ctx, notes))(m.t)
+	blocks := make(chan []*types.Log)
+	defer m.chain.BlockChain().SubscribeLogsEvent(blocks).Unsubscribe()
 	plan := schedule{start: time.Now(), rate: burstRate, count: requests}
 	work, within := errgroup.WithContext(ctx)
 	work.Go(func() error { return m.sendOnSchedule(within, plan, asks) })
-	work.Go(func() error { return reader.await(within, plan.at(requests).Add(maxStep)) })
-	// The contract fulfils a request only with the plaintext of its ciphertext.
-	if err := work.Wait(); err != nil || reader.fulfilled < requests {
-		m.t.Fatalf("%d of %d requests were fulfilled after %d others: %v", reader.fulfilled, requests,
-			m.sent, err)
+	work.Go(func() error { return m.awaitResults(within, blocks, requests) })
+	if err := work.Wait(); err != nil {
+		m.t.Fatalf("after %d requests: %v", m.sent, err)
 	}
 	m.sent += requests
 }
 
-// nextNotes returns the notes of a step, and the transactions that request them.
-func (m *month) nextNotes(ctx context.Context, count int) ([]value, []string) {
+// awaitResults reads the logs of new blocks until so many requests are fulfilled. The contract
+// fulfils a request once, and only with the plaintext of its ciphertext.
+func (m *month) awaitResults(ctx context.Context, blocks <-chan []*types.Log, open int) error {
+	gateway, timeout := contracts.NewGatewayContract(), time.After(maxStep)
+	for open > 0 {
+		select {
+		case logs := <-blocks:
+			for _, log := range logs {
+				if id, outcome, ends := endingOf(gateway, log); outcome == messages.OutcomeFulfilled {
+					open--
+				} else if ends {
+					return fmt.Errorf("request %s is %s", id, outcome)
+				}
+			}
+		case <-timeout:
+			return fmt.Errorf("%d have no result", open)
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+	return nil
+}
+
+// nextRequests returns the transactions that request the notes of a step.
+func (m *month) nextRequests(ctx context.Context, count int) []string {
 	if len(m.written) == newDays*stepsADay {
-		notes := m.written[m.sent/count%len(m.written)]
-		return notes, must(m.signRequests(notes))(m.t)
+		return must(m.signRequests(m.written[m.sent/count%len(m.written)]))(m.t)
 	}
 	notes, asks, err := m.writeNotes(ctx, count)
 	if err != nil {
 		m.t.Fatal(err)
 	}
 	m.written = append(m.written, notes)
-	return notes, asks
+	return asks
 }
 
 // awaitHealth waits until every component of every process is healthy.
