@@ -21,8 +21,8 @@ const (
 	indexFolder = "index"
 	stateFile   = "state"
 	// saveEvery is the number of leaves after which the state is saved again. A start reads those
-	// after it, which takes a second or two; to read a million takes twenty.
-	saveEvery = 1 << 16
+	// after it and merges their labels again, in about 40 µs each (BenchmarkOpen).
+	saveEvery = 1 << 13
 )
 
 // savedTree is the tree of a log at a published checkpoint. The file has its SHA-256 and then JSON.
