@@ -47,7 +47,7 @@ func TestBurstIsFulfilled(t *testing.T) {
 	if !report.Passed() || report.Requests != want || report.Fulfilled != want {
 		t.Errorf("%d requests asked, want all of %d fulfilled: %+v", report.Requests, want, report)
 	}
-	blocks := 1 / report.PerSecond // for each request, since there is one a second
+	blocks := report.P99 / millis(blockPeriod) / float64(want-warmUpRequests) // while the burst was open, a request
 	if most := maxEntries + blocks; report.Entries <= 0 || report.Entries > most {
 		t.Errorf("%.3f entries a request, want at most %.3f", report.Entries, most)
 	}
