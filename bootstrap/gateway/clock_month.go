@@ -14,8 +14,9 @@ import (
 
 // processClock returns a clock that make month moves; no other build has it. The file "clock" in
 // the working folder says how far it is ahead, in nanoseconds, as an int64 of this machine. All
-// processes map the file, so they see a change at once.
+// processes map the file, so they see a change at once. It also starts collectOnSignal.
 func processClock() messages.Clock {
+	collectOnSignal()
 	file, err := os.Open("clock")
 	if err != nil {
 		panic(err)

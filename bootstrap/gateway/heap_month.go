@@ -12,9 +12,9 @@ import (
 	"syscall"
 )
 
-// At SIGUSR2 a process of make month returns its garbage to the system, and then writes a profile
-// of what it keeps to the file "heap" in the working folder. It has only sizes and call stacks.
-func init() {
+// collectOnSignal has the process return its garbage to the system at SIGUSR2, and then write a
+// profile of what it keeps to the file "heap" in the working folder: sizes and call stacks.
+func collectOnSignal() {
 	runtime.MemProfileRate = 128 << 10
 	signals := make(chan os.Signal, 1)
 	signal.Notify(signals, syscall.SIGUSR2)

@@ -23,7 +23,7 @@ func TestEvictedRegistrationsTakeNoMemory(t *testing.T) {
 			for n := range 40_000 {
 				s.remember(messages.Registered{Handle: messages.Handle{byte(round), byte(n), byte(n >> 8)}})
 				if n%500 == 0 {
-					time.Sleep(5 * time.Second)
+					<-time.After(5 * time.Second)
 				}
 			}
 			runtime.GC()
