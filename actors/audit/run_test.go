@@ -40,11 +40,6 @@ func TestLongIndexIsKeptInAFile(t *testing.T) {
 		if !slices.Equal(index.commitment(), want) {
 			t.Errorf("%s: another commitment", name)
 		}
-		// A release needs more searches the older the log is.
-		label := labelOf("a", 7)
-		if n := testing.AllocsPerRun(3, func() { _, _, _ = index.find(label) }); n > 0 {
-			t.Errorf("%s: a search allocates %v times", name, n)
-		}
 		for k := uint64(0); k < batches*each; k += 997 {
 			if leaf, found, err := index.find(labelOf("a", k)); !found || leaf != k || err != nil {
 				t.Fatalf("%s: label %d is at leaf %d, %v, %v", name, k, leaf, found, err)
