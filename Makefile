@@ -63,7 +63,7 @@ start-%:
 	@$(MAKE) $*
 
 LONGER := longest keys kills partitions members upgrade faults drills pages ceremonies handovers nocgo benchmarks \
-	race-nodes race-networks race-simulations repeats defects testbed services starters installs chains fuzz
+	race-actors race-nodes race-networks race-simulations repeats defects testbed services starters installs chains fuzz
 verify: ## check and all longer tests, or the targets that VERIFY names; at the end, what failed
 	.ci/verify $(or $(VERIFY),check $(LONGER))
 
@@ -77,7 +77,7 @@ lint: $(GOLANGCI) ## golangci-lint, by the short list of .golangci.yml; the tool
 	.ci/go with $(GOLANGCI) run --allow-parallel-runners ./...
 	.ci/go vet .tools/compare/*.go
 
-# What takes several times as long under the race detector is left to race-nodes. The remoting of the version before
+# What takes several times as long under the race detector is left to race-actors. The remoting of the version before
 # has data races of its own.
 RACED = $$(go list ./actors/... ./cluster/... | \
 	grep -vE '/(aggregator|audit|ceremony|chain|ethereum|pki|remoting|userdecrypt|vault)(/|$$)|/(party|request)$$')
@@ -157,9 +157,11 @@ benchmarks: $(MODULES) ## each benchmark still runs; some wait by the real clock
 nocgo: $(MODULES) with-chromium ## all Go tests without cgo
 	CGO_ENABLED=0 .ci/go test ./...
 
-race-nodes: $(MODULES) with-chromium ## single nodes, commands, chains and the other actors under the race detector
-	.ci/go race -tags npm $$(go list ./{actors,cluster,bootstrap}/... | grep -vE '/(demo|remoting)$$' | \
-		grep -vxFf <(printf '%s\n' $(RACED)))
+race-actors: $(MODULES) ## the actors that race leaves out, under the race detector
+	.ci/go race -tags npm $$(go list ./{actors,cluster}/... | grep -v '/remoting$$' | grep -vxFf <(printf '%s\n' $(RACED)))
+
+race-nodes: $(MODULES) with-chromium ## single nodes, commands and chains under the race detector
+	.ci/go race -tags npm $$(go list ./bootstrap/... | grep -v '/demo$$')
 
 race-networks: ## whole networks under the race detector: a new leader, load, a new key, a vote, a lying party, a lost chain
 	.ci/go race -parallel 2 -run 'NextLeader|Burst|KeyWithoutDealer|Ballot|WrongShares|ChainReturns' ./bootstrap/demo
