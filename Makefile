@@ -101,9 +101,9 @@ contracts: drift ## Solidity: format, tests, gas against the committed snapshots
 	FORGE_SNAPSHOT_CHECK=true forge test && node lock.js --check && node --test test/*.test.mjs
 
 DOCUMENTS := env -u MAKEFLAGS .ci/go test -tags readme,verify -parallel 4 -count 1 -timeout 60m -v ./bootstrap -run
-documents: need-gcc node ## the commands in README and the two tutorials, in new clones of the committed tree
+documents: need-gcc node ## the commands in README and the operators' tutorial, in new clones of the committed tree
 	.ci/go with $(MAKE) build # what the clones take over
-	$(DOCUMENTS) 'BlocksRun/^(README|messages_contracts|bootstrap_OPERATING)'
+	$(DOCUMENTS) 'BlocksRun/^(README|bootstrap_OPERATING)'
 
 replay: ## a seed of the simulator repeats exactly, and a failure shrinks
 	.ci/go with $(MAKE) sim-bin
