@@ -62,7 +62,7 @@ check: need-gcc node format ## what CI runs
 start-%:
 	@$(MAKE) $*
 
-LONGER := longest keys kills partitions members upgrade faults drills pages ceremonies handovers nocgo benchmarks \
+LONGER := longest keys kills partitions members upgrade faults drills tutorial pages ceremonies handovers nocgo benchmarks \
 	race-actors race-nodes race-networks race-simulations repeats defects testbed services starters installs chains fuzz
 verify: ## check and all longer tests, or the targets that VERIFY names; at the end, what failed
 	.ci/verify $(or $(VERIFY),check $(LONGER))
@@ -126,9 +126,13 @@ $(PREVIOUS)/gateway:
 	mkdir -p $(@D)/source && git archive $(notdir $(@D)) | tar -x -C $(@D)/source
 	go -C $(@D)/source build -ldflags '-X main.revision=$(notdir $(@D))' -o $(@D)/ ./bootstrap/gateway...
 
-pages: need-gcc node ## the commands in all documents; the tutorial with real encryption
+tutorial: need-gcc node ## the tutorial of dApp authors, from an empty folder to a decrypted value
+	.ci/go with $(MAKE) build
+	$(DOCUMENTS) 'BlocksRun/messages_contracts'
+
+pages: need-gcc node ## the commands in all other documents; the tutorial with real encryption
 	.ci/go with $(MAKE) build sim-bin
-	$(DOCUMENTS) 'BlocksRun|RealEncryption' -skip 'BlocksRun/messages_contracts' # the tutorial begins with it
+	$(DOCUMENTS) 'BlocksRun|RealEncryption' -skip 'BlocksRun/messages_contracts'
 
 drills: ## each page of bootstrap/runbook, step by step with real processes
 	$(VERIFYING) -run 'Drills|LargeChain' ./bootstrap ./bootstrap/recovery
