@@ -152,13 +152,12 @@ type requestBlocks struct{ asked, ended uint64 }
 
 // eventReader reads the events of the gateway contract during a load, each block once.
 type eventReader struct {
-	client    *dappClient
-	next      uint64 // block
-	requests  []requestBlocks
-	byNote    map[messages.Handle]int
-	byID      map[messages.RequestID]int
-	ended     int
-	fulfilled int // of the ended ones
+	client   *dappClient
+	next     uint64 // block
+	requests []requestBlocks
+	byNote   map[messages.Handle]int
+	byID     map[messages.RequestID]int
+	ended    int
 }
 
 // newReader starts at the latest block.
@@ -212,13 +211,10 @@ func (r *eventReader) look(ctx context.Context) error {
 			}
 			continue
 		}
-		if id, outcome, ends := endingOf(gateway, &logs[i]); ends {
+		if id, _, ends := endingOf(gateway, &logs[i]); ends {
 			if note, ours := r.byID[id]; ours {
 				r.requests[note].ended = logs[i].BlockNumber
 				r.ended++
-				if outcome == messages.OutcomeFulfilled {
-					r.fulfilled++
-				}
 			}
 		}
 	}
