@@ -25,8 +25,9 @@ type Sent struct {
 	Requests []RequestID
 }
 
-// Superseded reports that the ledger has released these requests from their transaction.
-type Superseded struct{ Requests []RequestID }
+// Unsent reports that these open requests are in no transaction any more: theirs was superseded, or
+// its nonce has ended without settling them.
+type Unsent struct{ Requests []RequestID }
 
 // Unwound reports that the ledger moved back to a block. Requests above it are removed or open
 // again.

@@ -90,7 +90,7 @@ func (d *Dispatcher) Health() messages.Health {
 
 // dispatcherActor is the mailbox of a Dispatcher. It never waits, so it has no workers.
 //
-// Handles: Admitted, UserAdmitted, Sent, Superseded, Closed, Unwound, MemberTable, DecryptDeferred,
+// Handles: Admitted, UserAdmitted, Sent, Unsent, Closed, Unwound, MemberTable, DecryptDeferred,
 // its timers.
 // Sends: Decrypt and DecryptUser to the requests' virtual actors, in one message for each node.
 // On restart: reads all open rows from the ledger and sends them as if for the first time.
@@ -131,9 +131,9 @@ func (a *dispatcherActor) Receive(ctx actor.Context) {
 		for _, id := range msg.Requests {
 			a.scheduler.sent(id, now)
 		}
-	case messages.Superseded:
+	case messages.Unsent:
 		for _, id := range msg.Requests {
-			a.scheduler.superseded(id, now)
+			a.scheduler.unsent(id)
 		}
 	case messages.Closed:
 		a.scheduler.ended(msg.Request, now)

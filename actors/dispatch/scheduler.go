@@ -39,7 +39,7 @@ type row struct {
 	source       *source
 	key          *key
 	due          time.Time
-	posted       time.Time // while in flight: time of the first post
+	posted       time.Time // when it last became in flight
 	index        int       // in source.waiting, or in nodeQueue.inFlight
 	attempt      uint32    // number of the last attempt; 0 before the first
 	failed       uint32    // failed attempts since the cluster last changed; sets the backoff
@@ -176,10 +176,11 @@ func (s *scheduler) awaitTx(entry *row, now time.Time) {
 	s.wait(entry, now.Add(s.backoff.after(lastAttempt, s.rand)))
 }
 
-// superseded makes a row due that was set aside for a transaction.
-func (s *scheduler) superseded(id messages.RequestID, now time.Time) {
+// unsent queues a row again that was set aside for a transaction. The backoff counts from its last
+// attempt: it has usually passed, but transactions that keep failing are not paid for in each block.
+func (s *scheduler) unsent(id messages.RequestID) {
 	if entry := s.rows[id]; entry != nil && !entry.inFlight {
-		s.wait(entry, now)
+		s.wait(entry, entry.posted.Add(s.backoff.after(entry.failed, s.rand)))
 	}
 }
 

@@ -171,6 +171,24 @@ func TestSentRowsAreNotPosted(t *testing.T) {
 	}
 }
 
+// A transaction is mined in each block, and none settles the request.
+func TestUnsentRowIsPostedAtOnceAndThenWithBackoff(t *testing.T) {
+	const block = 2 * time.Second
+	d, one := newTestScheduler(10), newRequest(1, 1)
+	d.add(one, false, noon)
+	var posted []time.Duration
+	for now := time.Duration(0); now < 2*time.Minute; now += block {
+		if len(d.pump(noon.Add(now))) == 1 {
+			posted = append(posted, now)
+			d.scheduler.sent(one.Request, noon.Add(now))
+			d.unsent(one.Request)
+		}
+	}
+	if len(posted) < 3 || len(posted) > 9 || posted[1] != block || posted[2] != 2*block {
+		t.Errorf("posted after %v", posted)
+	}
+}
+
 func TestClosedAndVoidRowsAreRemoved(t *testing.T) {
 	d := newTestScheduler(2)
 	for n := range uint64(6) {

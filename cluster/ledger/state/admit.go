@@ -149,7 +149,7 @@ func (s *State) admit(e messages.Admit) (updates []any) {
 		}
 	}
 	for _, n := range e.Nonces {
-		s.endNonces(n, e.To.Number)
+		updates = append(updates, s.endNonces(n, e.To.Number)...)
 	}
 	s.cursor, s.final = e.To, max(s.final, e.Final)
 	s.known.admit(e.To, s.final)

@@ -113,12 +113,27 @@ func (s *State) supersede(e messages.Supersede) ([]any, error) {
 	s.addClaims(*slot, -1)
 	tx.Superseded = true
 	*slot = &journaled{tx: tx}
-	return []any{messages.Superseded{Requests: tx.Requests}}, nil
+	return s.unsent(tx.Requests), nil
+}
+
+// unsent returns the update for the requests of a transaction that has given up its claims, or none
+// if they have all ended.
+func (s *State) unsent(requests []messages.RequestID) []any {
+	var open []messages.RequestID
+	for _, id := range requests {
+		if r := s.row(id); r != nil && r.result == nil {
+			open = append(open, id)
+		}
+	}
+	if open == nil {
+		return nil
+	}
+	return []any{messages.Unsent{Requests: open}}
 }
 
 // endNonces ends all nonces below the account's on-chain nonce at a block. Requests that they left
 // open may be sent again.
-func (s *State) endNonces(n messages.SenderNonce, at messages.Height) {
+func (s *State) endNonces(n messages.SenderNonce, at messages.Height) (updates []any) {
 	a := s.accounts[n.Sender]
 	if a == nil {
 		a = &account{}
@@ -127,16 +142,18 @@ func (s *State) endNonces(n messages.SenderNonce, at messages.Height) {
 	a.next = max(a.next, n.Nonce)
 	for i, j := range a.journal {
 		if j.tx.Nonce >= n.Nonce {
-			return
+			break
 		}
 		if j.ended == nil {
 			if j.claims() {
 				s.addClaims(j, -1)
+				updates = append(updates, s.unsent(j.tx.Requests)...)
 			}
 			a.journal[i] = &journaled{tx: j.tx, ended: &at}
 			s.retained++
 		}
 	}
+	return updates
 }
 
 // reopenNonces reopens the nonces that ended above a block.

@@ -367,7 +367,13 @@ func TestUpdatesAreInOrder(t *testing.T) {
 		admit(at(10), at(12), endedAt(1, at(11)), event(3, at(12))),
 		closeAt(id(2), messages.OutcomeExpired, at(12)),
 		send(alice, 0, id(3)),
-		messages.Unwind{From: at(12), To: at(11)},
+		messages.Supersede{Sender: alice},
+		admit(at(12), at(13), event(4, at(13))),
+		send(bob, 0, id(3), id(4)),
+		nonces(admit(at(13), at(14), endedAt(3, at(14))), bob, 1),
+		send(bob, 1, id(4)),
+		nonces(admit(at(14), at(15), endedAt(4, at(15))), bob, 2),
+		messages.Unwind{From: at(15), To: at(11)},
 	) {
 		updates, err := s.Apply(entry)
 		if err != nil {
@@ -381,12 +387,15 @@ func TestUpdatesAreInOrder(t *testing.T) {
 				got = append(got, u.Outcome.String()+" "+string('0'+byte(u.Request.Number)))
 			case messages.Sent:
 				got = append(got, "sent "+string('0'+byte(u.Requests[0].Number)))
+			case messages.Unsent:
+				got = append(got, "unsent "+string('0'+byte(u.Requests[0].Number)))
 			case messages.Unwound:
 				got = append(got, "unwound "+u.To.String()[:2])
 			}
 		}
 	}
-	want := "admitted 1, admitted 2, fulfilled 1, admitted 3, expired 2, sent 3, unwound 11"
+	want := "admitted 1, admitted 2, fulfilled 1, admitted 3, expired 2, sent 3, unsent 3, " +
+		"admitted 4, sent 3, fulfilled 3, unsent 4, sent 4, fulfilled 4, unwound 11"
 	if got := strings.Join(got, ", "); got != want {
 		t.Errorf("updates %s\nwant %s", got, want)
 	}
