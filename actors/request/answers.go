@@ -69,6 +69,9 @@ func (r *request) belowThreshold(ctx actor.Context, late bool) {
 	code, detail := failureCode(answers.shareTracker), answers.missing(r.id)
 	end, ok := r.kind.settle(&r.subject, refusals{r.rounds[0].answers, r.rounds[1].answers, late})
 	switch {
+	case !ok && r.inputs == nil:
+		r.rounds = [2]round{}
+		r.postpone(ctx, code, detail)
 	case !ok:
 		_ = r.ask() // late answers are to the question of the next attempt
 		r.postpone(ctx, code, detail)
@@ -111,6 +114,8 @@ func (r *request) onSigned(ctx actor.Context, s messages.Signed) {
 		wrong := round.mismatch(s, answers.key.Epoch)
 		late := round.outdated != messages.Hash{} && s.Subject == round.outdated
 		switch {
+		case round.sum != nil && s.Subject != round.subject: // this node's sum may be the outdated one
+			answers.refuse(messages.ShareRefused{Party: s.Party, Code: messages.CodeEventMismatch})
 		case wrong != "" && !late && answers.isPending(s.Party):
 			r.blame(round, s, wrong, false)
 		case wrong == "" && answers.add(s):

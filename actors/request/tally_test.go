@@ -162,7 +162,6 @@ func TestLiarIsNamedAndTheTotalComes(t *testing.T) {
 	for name, lie := range map[string]func(*fixture, *messages.Signed){
 		"an invalid share": func(_ *fixture, s *messages.Signed) { s.Shares[0][31] ^= 1 },
 		"no share":         func(_ *fixture, s *messages.Signed) { clear(s.Shares[0]) },
-		"another sum":      func(_ *fixture, s *messages.Signed) { s.Subject[0] ^= 1 },
 		"another epoch":    func(_ *fixture, s *messages.Signed) { s.Epoch++ },
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -177,6 +176,43 @@ func TestLiarIsNamedAndTheTotalComes(t *testing.T) {
 				blames := f.blames()
 				if len(blames) != 1 || blames[0].Party != liar || blames[0].Request != f.requested.Request {
 					t.Errorf("blamed %+v, want %s", blames, liar)
+				}
+			})
+		})
+	}
+}
+
+// The node cannot tell such a party from an honest one that has seen a reorg before it.
+func TestPartyWithAnotherSumIsReplacedAndNotBlamed(t *testing.T) {
+	runTallyTest(t, 2, 3, func(t *testing.T, f *fixture) {
+		f.decrypt(1, budget)
+		f.tally.change[f.sent[0].party] = func(_ *fixture, s *messages.Signed) { s.Subject[0] ^= 1 }
+		f.send(messages.Closed{Request: f.requested.Request})
+		f.spawn()
+		f.decrypt(1, budget)
+		if settled := f.settlements(); len(settled) != 2 || len(f.blames()) != 0 {
+			t.Errorf("settled %+v, blamed %+v", settled, f.blames())
+		}
+		f.wantTotal(t)
+	})
+}
+
+// A reorg adds a ballot after the node has read the tally, and before it is final for the parties.
+func TestTallyIsReadAgainAfterAReorg(t *testing.T) {
+	for name, ballots := range map[string]uint32{"too few ballots": 4, "another sum": 5} {
+		t.Run(name, func(t *testing.T) {
+			runTallyTest(t, 2, 3, func(t *testing.T, f *fixture) {
+				final := f.tally.stored
+				f.tally.stored.Ballots, f.tally.silent = ballots, true
+				f.tally.stored.Sum = tally.EmptySum(f.public(f.masterSecret())).Bytes()
+				f.decrypt(1, budget)
+				f.wait(budget)
+				f.update(func() { f.tally.stored, f.tally.silent = final, false })
+				f.decrypt(2, budget)
+				f.decrypt(3, budget)
+				f.wantTotal(t)
+				if blames := f.blames(); len(blames) != 0 {
+					t.Errorf("blamed %+v", blames)
 				}
 			})
 		})

@@ -265,6 +265,25 @@ func TestBuiltinFaults(t *testing.T) { simulateAll(t, builtinCases(), 3) }
 
 func TestOtherFaults(t *testing.T) { simulateAll(t, otherCases(), 2) }
 
+// A reorg is deeper than the nodes wait, and delays the last ballots of a tally. The leader has read
+// too few, and its transaction that ends the tally is mined in vain.
+func TestTallyGetsItsTotalAfterAReorgAtItsClosing(t *testing.T) {
+	plan := smallPlan(3, 2)
+	plan.Chain.Parties, plan.Keys.Members = 4, 3
+	plan.Load.Tallies = TallyPlan{Count: 1, Ballots: 5, Closes: 10 * second}
+	plan.Faults = []Fault{{At: 10500 * time.Millisecond, Kind: FaultReorg, Depth: 3, Keep: true}}
+	h := simulate(t, 1, plan)
+	sent := map[messages.Hash]bool{}
+	for _, one := range h.Facts {
+		if _, ok := h.Totals[one.Fact.Request]; ok && one.Fact.Name == messages.FactSettlementSent {
+			sent[one.Fact.Digest] = true
+		}
+	}
+	if took := h.Ended.Sub(h.Began); len(sent) != 2 || took > 25*second {
+		t.Errorf("totals %v after %v and %d transactions", h.Totals, took, len(sent))
+	}
+}
+
 // TestFailoverOverWAN crashes the leader, over links with a round trip of 100 ms.
 func TestFailoverOverWAN(t *testing.T) {
 	for seed := range uint64(3) {
