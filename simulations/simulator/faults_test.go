@@ -266,7 +266,7 @@ func TestBuiltinFaults(t *testing.T) { simulateAll(t, builtinCases(), 3) }
 func TestOtherFaults(t *testing.T) { simulateAll(t, otherCases(), 2) }
 
 // A reorg is deeper than the nodes wait, and delays the last ballots of a tally. The leader has read
-// too few, and its transaction that ends the tally is mined in vain.
+// too few, and its transaction that ends the tally is mined without effect.
 func TestTallyGetsItsTotalAfterAReorgAtItsClosing(t *testing.T) {
 	plan := smallPlan(3, 2)
 	plan.Chain.Parties, plan.Keys.Members = 4, 3
