@@ -1,6 +1,7 @@
 package invariants
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -132,6 +133,17 @@ func TestInvariantsHoldWithLedgers(t *testing.T) {
 	}
 }
 
+func TestTransactionThatExpiresARequestIsNoSkip(t *testing.T) {
+	_, h := validHistory(t)
+	h.Ended[1].Outcome = messages.OutcomeExpired
+	h.Mined = append(h.Mined, transaction(send(bob, 1, 4, 2)))
+	if found := checkSkips(h, journal{}); slices.ContainsFunc(found, func(v violation) bool {
+		return v.Request == request(2)
+	}) {
+		t.Error(found)
+	}
+}
+
 // TestLedgerViolationsAreDetected changes one thing at a time and expects a violation of one
 // invariant only.
 func TestLedgerViolationsAreDetected(t *testing.T) {
@@ -216,7 +228,7 @@ func TestLedgerViolationsAreDetected(t *testing.T) {
 			h.Broadcasts = append(h.Broadcasts, transaction(third), transaction(fourth))
 			h.SupersedeDistance = 13
 		}},
-		{"skipped too often", 8, "skipped by 4", func(_ *testing.T, _ []messages.Entry, h *History) {
+		{"skipped too often", 8, "skipped by 3", func(_ *testing.T, _ []messages.Entry, h *History) {
 			h.Mined = append(h.Mined, h.Mined[0], h.Mined[0])
 		}},
 		{"ended after its bound", 10, "after its bound", func(_ *testing.T, _ []messages.Entry, h *History) {

@@ -185,12 +185,12 @@ func (j journal) release(s sendEntry, before int, released map[messages.RequestI
 	return 0, fmt.Sprintf("sent again while nonce %d of %s was open", s.nonce, s.sender)
 }
 
-// checkSkips counts, for each request, the mined transactions that contain it but did not settle
-// it.
+// checkSkips counts, for each request, the mined transactions that contain it but neither settled
+// nor expired it.
 func checkSkips(h History, j journal) (violations []violation) {
-	settled := make(map[messages.RequestID]bool)
-	for _, s := range h.Settlements {
-		settled[s.Request] = true
+	ended := make(map[messages.RequestID]bool)
+	for _, end := range h.Ended {
+		ended[end.Request] = true
 	}
 	skips := make(map[messages.RequestID]int)
 	for _, tx := range h.Mined {
@@ -201,7 +201,7 @@ func checkSkips(h History, j journal) (violations []violation) {
 	// One skip is always allowed: openings are public, so another account may settle a block earlier.
 	for id, mined := range skips {
 		allowed := 1 + j.supersedesOf(id)
-		if settled[id] {
+		if ended[id] {
 			mined--
 		}
 		if mined > allowed {
