@@ -20,6 +20,7 @@ faults:
   - {select: [p1, spare-parties], mode: wrong-share, from: 15s, to: 90s}
   - {select: [spare-parties], mode: wrong-share, from: 90s, to: 110s}
 draws: {arrivals: exponential}
+# The reorg drops requests too. In one seed of a hundred it drops three, and the run is inconclusive.
 assertions: {bound: 150s, fulfilled: 10}
 horizon: 8m
 seeds: {first: 1, count: 20}
