@@ -10,6 +10,7 @@ import (
 	"net/http/httputil"
 	"net/url"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -173,13 +174,14 @@ func TestRequestsResumeWhenAPartyReturns(t *testing.T) {
 	if opened.Party != 2 || opened.Region != "us-east" || opened.Code != messages.CodeCircuitOpen {
 		t.Errorf("the fact is %+v", opened)
 	}
+	// The reason is that of a canary, which may come after the circuit has opened.
+	withReason := regexp.MustCompile(`party-2 \(us-east\) [\w ]+: `)
 	err := devnet.WaitFor(ctx, pollInterval, func() bool {
 		ready := get(t, "http://"+n.node.Addr()+"/readyz")
-		return strings.Contains(ready, `"component":"kms","grade":"down"`) &&
-			strings.Contains(ready, "party-2 (us-east)")
+		return strings.Contains(ready, `"component":"kms","grade":"down"`) && withReason.MatchString(ready)
 	})
 	if err != nil {
-		t.Errorf("health does not name the party: %v", err)
+		t.Errorf("health does not name the party and a reason: %v", err)
 	}
 	n.checkReason(ctx, t)
 	away := len(n.facts.history())
