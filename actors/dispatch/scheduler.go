@@ -177,7 +177,7 @@ func (s *scheduler) awaitTx(entry *row, now time.Time) {
 }
 
 // unsent queues a row again that was set aside for a transaction. The backoff counts from its last
-// attempt, so only a request whose transactions keep failing waits.
+// attempt, so only a request that has needed many attempts waits.
 func (s *scheduler) unsent(id messages.RequestID) {
 	if entry := s.rows[id]; entry != nil && !entry.inFlight {
 		s.wait(entry, entry.posted.Add(s.backoff.after(entry.failed, s.rand)))
